@@ -5,7 +5,7 @@ ARG BASE=debian:13
 
 FROM ${BASE} AS build
 RUN apt-get update && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends \
-        openjdk-25-jdk-headless openjdk-25-source maven golang-go ca-certificates git zip unzip
+        openjdk-25-jdk-headless openjdk-25-source maven golang-go npm ca-certificates git zip unzip
 COPY . /source
 RUN --mount=type=cache,target=/root/.m2 /source/onsite package --unpacked --output /opt
 

@@ -51,7 +51,7 @@ cat >"$output/README.md" <<'END'
 # Licenses
 
 Onsite and its exercises are under the [Apache License 2.0](../LICENSE). Each folder here has the licenses of one library in `lib`, whose source code is
-on Maven Central, or for `gods` in the jar itself. `runtime` is a build of OpenJDK, under the GPL 2 with the Classpath Exception: its
+on Maven Central, or for `gods` and `codemirror-vim` in the jar itself. `runtime` is a build of OpenJDK, under the GPL 2 with the Classpath Exception: its
 licenses are in `runtime/legal`, and `runtime/release` names the version, whose source code is at <https://openjdk.org>.
 END
 exit $status

@@ -109,6 +109,7 @@ copy_program() {
     cp "$root/app/target/app-1.jar" "$root"/app/target/onsite/lib/*.jar "$folder/lib"
     swap_postgres
     add_gods
+    "$root/scripts/vim.sh" "$folder/lib" || refuse "A package has to include the editor's Vim keys."
     # Native code for other platforms is half of all libraries.
     zip -qd "$folder"/lib/sqlite-jdbc-*.jar 'org/sqlite/native/*' -x "org/sqlite/native/$sqlite/*"
     zip -qd "$folder"/lib/onnxruntime-*.jar 'ai/onnxruntime/native/*' -x "ai/onnxruntime/native/$onnx/*"

@@ -69,6 +69,7 @@ try_first_start() { # LAUNCHER
 check_licenses() { # FOLDER
     local file
     for file in "$1"/licenses/{README.md,asm-[0-9]*/asm.txt,logback-core-*/EPL-2.0.txt} \
+        "$1"/licenses/codemirror-vim/META-INF/resources/_static/vim/*/codemirror-vim{,-core}/LICENSE \
         "$1"/licenses/{gods-v1*/*/*/*,gods-v2*/*/*/*/*,lucide-static/*/*/*/*/*}/LICENSE "$1/runtime/legal/java.base"; do
         [ -s "$file" ] || fail "there's no $file"
     done

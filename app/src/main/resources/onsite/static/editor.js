@@ -1,7 +1,7 @@
 // The code editor: CodeMirror 6, in the page's own colors.
 import { EditorView, basicSetup } from "codemirror";
 import { Compartment, EditorState, Prec, Transaction } from "@codemirror/state";
-import { keymap } from "@codemirror/view";
+import { keymap, showPanel } from "@codemirror/view";
 import { autocompletion } from "@codemirror/autocomplete";
 import { isolateHistory } from "@codemirror/commands";
 import { HighlightStyle, syntaxHighlighting } from "@codemirror/language";
@@ -10,6 +10,7 @@ import { tags } from "@lezer/highlight";
 import { libraryOf, membersIn } from "./completion.js";
 import { makeMarks } from "./marks.js";
 import { modeOf, withMode } from "./modes.js";
+import { namesIn } from "./names.js";
 import { onPreference, preferences, unitOf } from "./preferences.js";
 import { reindented } from "./source-text.js";
 import { namesInSchema } from "./sql.js";
@@ -41,6 +42,7 @@ const look = EditorView.theme({
   ".cm-panels": { backgroundColor: "var(--ground-2)", color: "var(--ink)" },
   ".cm-panels.cm-panels-top": { borderBottom: "1px solid var(--line)" },
   ".cm-panels.cm-panels-bottom": { borderTop: "1px solid var(--line)" },
+  ".cm-types-note": { color: "var(--ink-2)", padding: "2px 10px" },
   ".cm-textfield": { backgroundColor: "var(--ground)", border: "1px solid var(--line-strong)", borderRadius: "4px" },
   ".cm-button": { backgroundImage: "none", backgroundColor: "var(--ground)", border: "1px solid var(--line-strong)", borderRadius: "4px", color: "var(--ink)" },
   ".cm-tooltip": { backgroundColor: "var(--ground)", color: "var(--ink)", border: "1px solid var(--line-strong)", borderRadius: "4px" },
@@ -57,12 +59,21 @@ const look = EditorView.theme({
 });
 
 /** Without suggestions, CodeMirror doesn't offer keywords or local names either. */
-function suggesting(id, wanted) {
+function suggesting(id, wanted, autoImports) {
   if (!wanted || id === "text") return autocompletion({ override: [] });
   if (id === "sql") return autocompletion({ override: [namesInSchema] });
-  const source = membersIn(id); // once: CodeMirror tells sources apart by identity
-  return [EditorState.languageData.of(() => [{ autocomplete: source }]), EditorView.domEventHandlers({ keydown: () => void libraryOf(id) })];
+  return [
+    autocompletion({ override: [membersIn(id), namesIn(id, autoImports)] }),
+    EditorView.domEventHandlers({ keydown: () => void libraryOf(id) }),
+  ];
 }
+
+const typesNote = showPanel.of(() => ({
+  dom: Object.assign(document.createElement("div"), { className: "cm-types-note", textContent: "Onsite runs TypeScript without checking types." }),
+}));
+
+/** The extension from vim.js, once it has loaded. */
+let vimKeys = null;
 
 /** F12, or a click with Ctrl or Cmd. Alt and a click adds a cursor instead. */
 const askingForDefinitions = (ask) => [
@@ -85,14 +96,20 @@ const askingForDefinitions = (ask) => [
  * @param onChange called after each edit with the whole text
  * @param interview whether it's a mock interview, which has no suggestions
  * @param shared whether others wrote the text, too, so that the setting for indentation must not rewrite it
+ * @param autoImports whether the judge adds the usual imports, so that their names can be suggested
  * @param onDefinition called with a position whose definition is wanted; left out if there's only one file
  */
-export function makeEditor({ host, nonce, language, text, keys, onChange, key = language, locked = () => false, interview = false, shared = false, onDefinition }) {
+export function makeEditor({
+  host, nonce, language, text, keys, onChange, onDefinition,
+  key = language, locked = () => false, interview = false, shared = false, autoImports = false,
+}) {
   const speaks = new Compartment();
   const languageOf = (id) => [
     modeOf(id) ?? [],
     typing(unitOf(id)),
-    suggesting(id, !interview && preferences().suggestions),
+    suggesting(id, !interview && preferences().suggestions, autoImports),
+    preferences().vim && vimKeys ? vimKeys : [],
+    id === "typescript" ? typesNote : [],
     EditorState.tabSize.of(4),
     EditorView.contentAttributes.of({ tabindex: "0", "aria-label": `${id === "text" ? "Text" : `Code in ${id}`}. Escape, then Tab leaves the editor.` }),
   ];
@@ -120,8 +137,12 @@ export function makeEditor({ host, nonce, language, text, keys, onChange, key = 
   const view = new EditorView({ state: stateOf(text, language, key), parent: host });
   const marks = makeMarks(view);
   // After Escape, Tab leaves until the next key or click. CodeMirror alone allows two seconds, and none if Escape closed something.
-  view.dom.addEventListener("keydown", (event) => event.key === "Escape" && view.setTabFocusMode(Infinity));
-  for (const type of ["pointerdown", "focusout"]) view.dom.addEventListener(type, () => view.setTabFocusMode(-1));
+  // Listen in both phases: Vim stops an Escape that it handles, and CodeMirror sets its two seconds in between.
+  for (const capture of [true, false]) {
+    view.dom.addEventListener("keydown", (event) => event.key === "Escape" && view.setTabFocusMode(Infinity), { capture });
+  }
+  view.dom.addEventListener("pointerdown", () => view.setTabFocusMode(-1));
+  view.contentDOM.addEventListener("focusout", () => view.setTabFocusMode(-1));
   const kept = new Map();
   let now = key;
   let spoken = language;
@@ -130,6 +151,13 @@ export function makeEditor({ host, nonce, language, text, keys, onChange, key = 
   /** Code is plain text until its mode has loaded. */
   const loadMode = (id) => modeOf(id) || withMode(id, () => spoken === id && configure());
   loadMode(language);
+
+  /** Without a connection, the usual keys stay. */
+  async function chooseKeys() {
+    if (preferences().vim) vimKeys ??= await import("./vim.js").then((module) => module.vimKeys, () => null);
+    configure();
+  }
+  if (preferences().vim) chooseKeys();
 
   /** Changes only the start of each line, so that the cursor stays in place. Ctrl+Z takes it back. */
   function reindent() {
@@ -144,6 +172,7 @@ export function makeEditor({ host, nonce, language, text, keys, onChange, key = 
 
   onPreference("size", () => view.requestMeasure());
   onPreference("suggestions", configure);
+  onPreference("vim", chooseKeys);
   onPreference("indent", () => {
     configure();
     if (!shared && spoken !== "text" && !view.state.readOnly) reindent();

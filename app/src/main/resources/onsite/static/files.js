@@ -55,6 +55,7 @@ export function makeFiles({ exercise, language, text, keys, onChange, onDelete, 
     keys,
     interview: Boolean(exercise.round),
     shared: Boolean(exercise.first),
+    autoImports: !several && !exercise.id.includes(":"), // only a coding problem's id names no type
     onDefinition: several ? goToDefinition : undefined,
     onChange(content) {
       flagged = [];

@@ -16,11 +16,15 @@ const chosen = {};
 /** @type {(name: string) => string} */
 const read = (name) => chosen[name] ?? kept(KEY + name) ?? "";
 
+/** A build without npm, or without a connection, lacks these modules. */
+const hasVim = Boolean(document.querySelector("script[type=importmap]")?.textContent?.includes("@replit/codemirror-vim"));
+
 export const preferences = () => ({
   indent: Object.hasOwn(UNITS, read("indent")) ? read("indent") : "",
   size: /^[12]\d$/.test(read("size")) ? Number(read("size")) : FONT_SIZE,
   suggestions: read("suggestions") !== "false",
   errors: read("errors") !== "false",
+  vim: hasVim && read("vim") === "true",
 });
 
 /** @type {(language: string) => string} */
@@ -52,6 +56,8 @@ document.getElementById("show-editor-settings")?.addEventListener("click", () =>
     const field = dialog?.querySelector(`[data-preference=${name}]`);
     if (field) Object.assign(field, typeof value === "boolean" ? { checked: value } : { value });
   }
+  dialog?.querySelector("[data-preference=vim]")?.toggleAttribute("disabled", !hasVim);
+  dialog?.querySelector("#vim-missing")?.toggleAttribute("hidden", hasVim);
   dialog?.showModal();
 });
 dialog?.addEventListener("change", (event) => {

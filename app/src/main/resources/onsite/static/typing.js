@@ -131,6 +131,24 @@ function typeBracket(view, from, to, typed) {
 }
 
 /**
+ * Types over a selection. Left to itself, Chromium would keep the old text's color in a style attribute, which the
+ * Content Security Policy refuses.
+ * @param {InputEvent} event
+ * @param {View} view
+ * @returns {boolean}
+ */
+function typeOverSelection({ inputType, data, cancelable }, view) {
+  const { state } = view;
+  const { from, to, empty } = state.selection.main;
+  if (inputType !== "insertText" || !data || !cancelable || empty || state.readOnly || view.compositionStarted) return false;
+  const replace = () => state.update(state.replaceSelection(data), { userEvent: "input.type", scrollIntoView: true });
+  /** @type {Function[]} One of them puts brackets around the selection. */
+  const handlers = state.facet(EditorView.inputHandler);
+  if (!handlers.some((handle) => handle(view, from, to, data, replace))) view.dispatch(replace());
+  return true;
+}
+
+/**
  * @param {string} usualUnit how to indent a text that isn't indented yet
  * @returns {unknown[]} extensions of the editor
  */
@@ -142,5 +160,6 @@ export function typing(usualUnit) {
     keymap.of([{ key: "Tab", run: pressTab, shift: indentLess }]),
     splitPairs,
     Prec.high(EditorView.inputHandler.of(typeBracket)),
+    EditorView.domEventHandlers({ beforeinput: typeOverSelection }),
   ];
 }

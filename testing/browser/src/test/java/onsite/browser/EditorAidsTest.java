@@ -129,6 +129,54 @@ final class EditorAidsTest {
 
     @Tag("long")
     @Test
+    void localNamesComeFirstAndThenThoseThatNeedNoImport(Stage stage) {
+        try (Visit visit = stage.visit()) {
+            visit.openProblem("tree-depth");
+            seeSuggestions(visit.write("Python", "total = result = 0\n"), "resu", "result");
+            seeSuggestions(visit.paste("def f(): dead = 1\ndepth = 0\n"), "de", "depth", "decimal");
+            seeSuggestions(visit.paste("x = "), "defaultd", "defaultdict");
+            seeSuggestions(visit.paste("x = "), "Count", "Counter");
+            seeSuggestions(visit.write("Java", "class A { int f(int Hashes) { return "), "Hash", "Hashes", "HashMap");
+            seeSuggestions(visit.write("Go", "func f(stride int) { x := "), "str", "stride", "strconv");
+            seeSuggestions(visit.write("C++", "int f(int velocity) { return "), "ve", "velocity", "vector");
+            seeSuggestions(visit.write("TypeScript", "const Minutes = 1;\n"), "Min", "Minutes", "MinHeap");
+            assertThat(visit.page().locator("#editor")).containsText("without checking types");
+
+            visit.open("/object/parking-lot?stage=1").write("Python", "heapsize = 0\n");
+            seeSuggestions(visit, "heap", "heapsize");
+            assertThat(suggestions(visit.page()).allTextContents())
+                    .containsOnlyOnce("heapsize")
+                    .doesNotContain("heappush");
+        }
+    }
+
+    private static void seeSuggestions(Visit visit, String typed, String... first) {
+        assertThat(visit.editor()).hasAttribute("data-language", Pattern.compile(".+")); // its grammar has loaded
+        visit.page().keyboard().type(typed);
+        for (int i = 0; i < first.length; i++) {
+            assertThat(suggestions(visit.page()).nth(i)).hasText(first[i]);
+        }
+    }
+
+    /// The visit fails on any error in the console.
+    @Tag("long")
+    @Test
+    void typingOverASelectionKeepsToTheContentSecurityPolicy(Stage stage) {
+        try (Visit visit = stage.visit()) {
+            Keyboard keys = visit.openProblem("tree-depth")
+                    .write("Python", "class A:\n    pass")
+                    .page()
+                    .keyboard();
+            keys.press("Control+a");
+            keys.type("xy");
+            keys.press("Control+a");
+            keys.type("(");
+            assertThat(text(visit)).isEqualTo("(xy)");
+        }
+    }
+
+    @Tag("long")
+    @Test
     void anAnswerAboutOlderTextIsIgnored(Stage stage) {
         try (Visit visit = stage.visit()) {
             Page page = visit.openProblem("valid-anagram").page();

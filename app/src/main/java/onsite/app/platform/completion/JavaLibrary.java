@@ -31,11 +31,14 @@ final class JavaLibrary {
     private JavaLibrary() {}
 
     static List<LibraryMember> members() {
+        return types().flatMap(JavaLibrary::members).toList();
+    }
+
+    static Stream<Class<?>> types() {
         return Stream.of(TYPES.split("\\s+"))
                 .flatMap(name -> PACKAGES.stream()
-                        .flatMap(each -> Stream.ofNullable(Class.forName(Object.class.getModule(), each + "." + name))))
-                .flatMap(JavaLibrary::members)
-                .toList();
+                        .flatMap(
+                                each -> Stream.ofNullable(Class.forName(Object.class.getModule(), each + "." + name))));
     }
 
     private static Stream<LibraryMember> members(Class<?> type) {

@@ -46,22 +46,26 @@ public final class LibraryRoutes implements Routes {
         });
     }
 
-    /// Of several overloads, the first one stays.
     private static ObjectNode table(Language language, Optional<Path> home) {
         ObjectNode table = JsonResponses.object();
+        if (home.isEmpty()) {
+            return table;
+        }
+        ProvidedNames.of(language).forEach(name -> add(table, name));
         try {
-            for (LibraryMember member : home.isPresent() ? members(language, home.get()) : List.<LibraryMember>of()) {
-                ObjectNode owner = table.withObjectProperty(member.owner());
-                if (!owner.has(member.name())) {
-                    owner.putObject(member.name())
-                            .put("detail", member.detail())
-                            .put("returns", member.returns());
-                }
-            }
+            members(language, home.get()).forEach(member -> add(table, member));
         } catch (IOException e) {
             log.warn("the editor can't suggest members in {}: {}", language.label(), e.toString());
         }
         return table;
+    }
+
+    /// Of several overloads, the first one stays.
+    private static void add(ObjectNode table, LibraryMember member) {
+        ObjectNode owner = table.withObjectProperty(member.owner());
+        if (!owner.has(member.name())) {
+            owner.putObject(member.name()).put("detail", member.detail()).put("returns", member.returns());
+        }
     }
 
     private static List<LibraryMember> members(Language language, Path home) throws IOException {

@@ -2,7 +2,7 @@
 ///
 /// In: the toolchains on this computer. Out: one table for each language, which [LibraryRoutes] serves to
 /// `completion.js`. Only the names of the types are listed by hand, so the editor suggests nothing that the installed
-/// version lacks. No submitted code is involved.
+/// version lacks. The table also has the [ProvidedNames], for `names.js`. No submitted code is involved.
 @NullMarked
 package onsite.app.platform.completion;
 

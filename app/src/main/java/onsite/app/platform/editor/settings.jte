@@ -16,6 +16,10 @@
       <label for="editor-size">Font size</label>
       <select id="editor-size" data-preference="size">@for(int size : new int[] {11, 12, 13, 14, 16, 18, 20, 24})<option>${size}</option>@endfor</select>
     </div>
+    <label class="switch"><input type="checkbox" data-preference="vim">Vim keys</label>
+    <p class="hint-line" id="vim-missing" hidden>
+      Onsite was built without Vim keys. To get them, install npm, run <code>scripts/vim.sh</code> in Onsite's folder, and restart Onsite.
+    </p>
     @if(interview)
     <p class="hint-line">Suggestions and live error checking are off in mock interviews.</p>
     @else

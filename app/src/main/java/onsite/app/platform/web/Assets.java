@@ -97,6 +97,8 @@ public final class Assets {
             "source-text.js",
             "inference.js",
             "completion.js",
+            "names.js",
+            "vim.js",
             "sql.js",
             "definitions.js",
             "outline.js",
@@ -180,13 +182,15 @@ public final class Assets {
     /// The jars that submissions in Node use. They declare import names, too, but no page may load them.
     private static final Set<String> NODE_ONLY = Set.of("sucrase", "ts-interface-checker", "lodash");
 
-    /// The modules that `modes.js` imports when a page first shows their language.
+    /// The modules that `modes.js` imports when a page first shows their language, and those of `vim.js`.
     private static final Set<String> ON_DEMAND = Set.of(
             "@codemirror/lang-cpp",
             "@lezer/cpp",
             "@codemirror/lang-javascript",
             "@lezer/javascript",
-            "@codemirror/lang-sql");
+            "@codemirror/lang-sql",
+            "@replit/codemirror-vim",
+            "@replit/codemirror-vim-core");
 
     private final SortedMap<String, String> modules;
     private final String hash;

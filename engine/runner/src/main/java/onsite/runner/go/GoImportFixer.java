@@ -45,6 +45,10 @@ final class GoImportFixer {
 
     private GoImportFixer() {}
 
+    static List<String> standardPackages() {
+        return PATHS.keySet().stream().sorted().toList();
+    }
+
     /// @param declared by the whole submission; names that it declares itself are not imported
     static String completed(String source, GoDeclarationParser declared) {
         String bare = SourceBlanker.go(source);

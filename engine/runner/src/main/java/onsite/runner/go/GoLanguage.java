@@ -1,5 +1,6 @@
 package onsite.runner.go;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -23,6 +24,11 @@ public final class GoLanguage implements LanguageDefinition {
             false,
             false,
             Map.of(BannedTechnique.EXTRA_MEMORY, GROWS));
+
+    /// The names of the standard packages that a solution can use without importing them.
+    public static List<String> providedPackages() {
+        return GoImportFixer.standardPackages();
+    }
 
     @Override
     public String starter(Signature signature) {
