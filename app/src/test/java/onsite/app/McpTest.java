@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -136,7 +137,8 @@ class McpTest {
                         "end_round",
                         "submit_reading",
                         "answer_follow_ups",
-                        "get_result");
+                        "get_result",
+                        "tutor");
         assertThat(client.listTools().tools()).allSatisfy(tool -> {
             assertThat(tool.annotations().destructiveHint()).isFalse();
             assertThat(JSON.valueToTree(tool.inputSchema()).path("properties").findValuesAsText("type"))
@@ -414,5 +416,29 @@ class McpTest {
             round.say("The other machine takes over.");
             round.act("next_dive", Map.of());
         }
+    }
+
+    @Tag("long")
+    @Test
+    void theTutorGetsTheEvidenceButNoSecretsAndItsInputIsRun() throws Exception {
+        String source = "class Solution:\n    def single_number(self, nums):\n        return nums[0]\n";
+        api.post("/api/v1/submissions", ApiClient.body("single-number", "python", source));
+        var arguments = new HashMap<String, Object>(
+                Map.of("exercise", server.address() + "/problems/single-number#tutor", "words", "Why?"));
+        assertThat(call("tutor", arguments))
+                .contains("return nums[0]", "your code gives")
+                .doesNotContainIgnoringCase("repair", "xor");
+
+        arguments.put("turn", TutorFixture.nudge().put("input", "nums = [4]").toString());
+        assertThat(error("tutor", arguments)).contains("gets right");
+        arguments.put(
+                "turn", TutorFixture.blaming(3).put("input", "nums = [4, 4, 9]").toString());
+        assertThat(call("tutor", arguments))
+                .containsSubsequence("Checked by Onsite", "gives `4`", "not checked", "See line 3", "counts as a hint");
+
+        assertThat(call("tutor", Map.of("exercise", "lesson:retries", "words", "Why?")))
+                .contains("jitter");
+        assertThat(error("tutor", Map.of("exercise", "no such thing", "words", "Why?")))
+                .contains("no exercise");
     }
 }

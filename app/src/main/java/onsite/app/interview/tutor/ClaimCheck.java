@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.store.PersonId;
 import onsite.app.platform.web.HttpErrorException;
@@ -20,12 +21,18 @@ import onsite.rubrics.TutorTurn;
 ///
 /// @param known everything that the candidate has said, or has been shown as true
 record ClaimCheck(AppContext app, TutorJudge judge, PersonId person, CodeEvidence evidence, String known) {
-    private static final Pattern LINE_NUMBERS =
-            Pattern.compile("(?i)\\blines? #?\\d+(?:(?:,? and |, | or | to |[-–])\\d+)*");
+    private static final Pattern LINE_NUMBERS = Pattern.compile(
+            "(?i)\\blines?(?: number)?[ :#`*]*\\d+(?:(?:,? and |, | or | to |[-–])\\d+)*|\\b\\d+(?:st|nd|rd|th) line\\b");
+    private static final Pattern SPELLED_LINE = Pattern.compile(
+            "(?i)\\b(?:in|on|at) line (?:one|two|three|four|five|six|seven|eight|nine|ten|eleven|twelve|\\w+teen)\\b");
     private static final Pattern NUMBER = Pattern.compile("\\d+");
 
     /// Such as `nums = [1, 2]` or `s = "ab"`. A plain number is more often a variable's value along the way.
     private static final Pattern ARGUMENT = Pattern.compile("\\b(\\w+) ?= ?(\\[[^\\]]*]|\"[^\"]*\")");
+
+    /// Such as `fails on [1, 2]`.
+    private static final Pattern UNNAMED_ARGUMENT =
+            Pattern.compile("(?i)\\b(?:fails?|breaks?|crash(?:es)?|wrong) (?:on|for) `?(\\[[^\\]]*]|\"[^\"]*\")");
 
     /// @return what happens on the input, as a sentence
     String input(String typed) throws RefutedClaimException {
@@ -65,7 +72,8 @@ record ClaimCheck(AppContext app, TutorJudge judge, PersonId person, CodeEvidenc
                 .failure()
                 .flatMap(Judgement.Failure::firstLine)
                 .ifPresent(line -> allowed.add(line.toString()));
-        if (!allowed.containsAll(lineNumbers(turn.words()))) {
+        if (!allowed.containsAll(lineNumbers(turn.words()))
+                || SPELLED_LINE.matcher(turn.words()).find()) {
             throw new RefutedClaimException("The reply's words named a line that it hadn't proved.");
         }
     }
@@ -92,10 +100,13 @@ record ClaimCheck(AppContext app, TutorJudge judge, PersonId person, CodeEvidenc
                 + evidence.failingInput().map(FailingInput::input).orElse("")
                 + evidence.code().files()
                 + problem.statement());
-        if (ARGUMENT.matcher(turn.words())
+        Stream<String> named = ARGUMENT.matcher(turn.words())
                 .results()
-                .anyMatch(found ->
-                        parameters.contains(found.group(1)) && !allowed.contains(withoutSpaces(found.group(2))))) {
+                .filter(found -> parameters.contains(found.group(1)))
+                .map(found -> found.group(2));
+        Stream<String> unnamed =
+                UNNAMED_ARGUMENT.matcher(turn.words()).results().map(found -> found.group(1));
+        if (Stream.concat(named, unnamed).anyMatch(value -> !allowed.contains(withoutSpaces(value)))) {
             throw new RefutedClaimException("The reply's words named an input that Onsite wasn't asked to run.");
         }
     }

@@ -24,6 +24,12 @@ record RepairCheck(CodeEvidence original, Function<Submission, Optional<Judgemen
     private static final Pattern UNDEFINED_NAME = Pattern.compile("NameError|UnboundLocalError|ReferenceError");
     private static final Pattern RETURN = Pattern.compile("\\s*return\\b.*");
 
+    private static final Pattern LOOP_THAT_ANSWERS =
+            Pattern.compile("(?s)\\b(?:for|while)\\b.*\\breturn +(?!(?i:true|false|none|null|nil)|-?\\d)\\S");
+
+    /// Each pair takes another run of the judge.
+    private static final int PAIRS_MAX = 3;
+
     /// @return what the judge has shown, as a sentence
     String prove(TutorTurn.Line claimed, Map<TutorTurn.Line, String> repair) throws RefutedClaimException {
         var source = new NumberedSource(original.code());
@@ -50,17 +56,45 @@ record RepairCheck(CodeEvidence original, Function<Submission, Optional<Judgemen
             return "One change at " + source.describe(blamed) + " makes your code pass.";
         }
         Judgement without = judged(source.with(edits));
-        if (without.verdict() == Verdict.ACCEPTED || isBrokenByOtherEdits(without)) {
+        if (without.verdict() == Verdict.ACCEPTED
+                || isBrokenByOtherEdits(without)
+                || passesWithOneEditLess(source, edits)) {
             throw new RefutedClaimException(
                     "The reply blamed a line, but its repair didn't show that the bug is there.");
         }
         return "Your code passes after a change at " + source.describe(blamed) + " and at "
-                + HumanFormat.count(edits.size(), "other line") + ".";
+                + HumanFormat.count(edits.size(), "other line") + ". The bug may be in any of them.";
+    }
+
+    /// The blamed line's edit also seems needed if it only cancels out another one.
+    private boolean passesWithOneEditLess(NumberedSource source, Map<TutorTurn.Line, String> others)
+            throws RefutedClaimException {
+        if (others.size() == 1 || others.size() > PAIRS_MAX) {
+            return false;
+        }
+        for (TutorTurn.Line line : others.keySet()) {
+            var fewer = new HashMap<>(others);
+            fewer.remove(line);
+            if (judged(source.with(fewer)).verdict() == Verdict.ACCEPTED) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /// Any line could be "repaired" by putting a whole solution there, and returning before the candidate's code.
     private static boolean isRewrite(NumberedSource source, TutorTurn.Line line, String replacement) {
         if (replacement.lines().count() > LINES_PER_EDIT_MAX || replacement.length() > CHARACTERS_PER_EDIT_MAX) {
+            return true;
+        }
+        boolean addsSolution = LOOP_THAT_ANSWERS.matcher(replacement).find()
+                && !source.text(line).contains("return");
+        boolean redefinesMethod = replacement
+                .lines()
+                .filter(each -> !each.equals(source.text(line)))
+                .anyMatch(each -> each.strip().startsWith("def ")
+                        && source.code().files().getOrDefault(line.file(), "").contains(each));
+        if (addsSolution || redefinesMethod) {
             return true;
         }
         List<String> lines = Stream.concat(replacement.lines(), source.nextCode(line).stream())

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.Feature;
@@ -34,6 +35,8 @@ final class TutorConversation {
 
     /// A shorter line of code, such as `return 0`, also occurs in ordinary sentences.
     private static final int TELLING_CHARACTERS_MIN = 12;
+
+    private static final Pattern LABEL = Pattern.compile("(?im)^\\W*checked by (running|onsite)");
 
     private final AppContext app;
     private final List<Feature> features;
@@ -164,6 +167,9 @@ final class TutorConversation {
         String prepared = topic.brief().map(brief -> brief.answers(facts)).orElse("");
         if (prepared.isEmpty() && turn.words().chars().noneMatch(Character::isLetterOrDigit)) {
             throw new RefutedClaimException("The reply didn't say anything.");
+        }
+        if (LABEL.matcher(turn.words()).find()) {
+            throw new RefutedClaimException("The reply's words imitated one of Onsite's labels.");
         }
         boolean hasSecret =
                 !topic.isFree() && evidence.filter(CodeEvidence::isFinished).isEmpty();
