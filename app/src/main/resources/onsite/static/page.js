@@ -149,6 +149,17 @@ document.addEventListener("input", (event) => {
   if (choice) choice.checked = true;
 });
 
+/** @type {((form: HTMLFormElement) => unknown)[]} */
+const preparations = [];
+
+/**
+ * Makes every form with data-parts wait for something before it's sent.
+ * @param {(form: HTMLFormElement) => unknown} prepare
+ */
+export function beforeEachForm(prepare) {
+  preparations.push(prepare);
+}
+
 // A form with data-parts="id id" works without this script too: it then loads the whole page.
 document.addEventListener("submit", async (event) => {
   const form = event.target;
@@ -164,6 +175,7 @@ document.addEventListener("submit", async (event) => {
   form.dataset.busy = "true";
   const before = document.activeElement;
   try {
+    for (const prepare of preparations) await prepare(form);
     const html = await fetchPage(form.action, { method: form.method, body: new URLSearchParams(new FormData(form, button)) });
     const focused = document.activeElement?.id;
     takeParts(html, parts);

@@ -1,5 +1,5 @@
 // Loads the tutor's panel when it's first opened, and tells the server what a question is about.
-import { fetchPage, takeParts } from "./page.js";
+import { beforeEachForm, fetchPage, takeParts } from "./page.js";
 import { beforeEachMessage, send } from "./talk.js";
 
 const PAGE_CHARACTERS_MAX = 30_000;
@@ -30,6 +30,14 @@ export function makeTutor({ address, language, save }) {
   beforeEachMessage(() => {
     findForm()?.setAttribute("action", url());
     return save();
+  });
+  // A hint about the candidate's own mistake reads the draft, too.
+  beforeEachForm(async (form) => {
+    if (!form.elements.namedItem("mistake")) return;
+    const action = new URL(form.action);
+    action.searchParams.set("language", language());
+    form.action = action.href;
+    await save();
   });
   return () => void (findForm() || load(url()));
 }
@@ -65,4 +73,7 @@ document.addEventListener("click", ({ target }) => {
 document.addEventListener("onsite:parts", (event) => {
   const parts = /** @type {CustomEvent<string[]>} */ (event).detail;
   if (parts.includes("talk-log") || parts.includes("tutor-panel")) findForm()?.scrollIntoView({ block: "nearest" });
+  // Copying comes next, unless they've gone on typing.
+  const question = findForm()?.text;
+  if (parts.includes("talk-log") && question === document.activeElement && !question.value) document.getElementById("tutor-copy")?.focus();
 });

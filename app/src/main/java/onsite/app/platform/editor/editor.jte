@@ -149,7 +149,7 @@
           </div>`;}
           @if(editor.result().last().isPresent())${editor.result().last().get()}<template id="no-result">${noResult}</template>@else${noResult}@endif
           @if(tutor.isPresent())
-          <p class="hint-line tutor-offer failed">Stuck? @if(hasHints)<a href="#interview">Take a hint</a>, or <a href="#tutor">ask the tutor</a>.@else<a href="#tutor">Ask the tutor</a>.@endif</p>
+          <p class="hint-line tutor-offer failed">Stuck? <a href="#tutor">Ask the tutor</a>.</p>
           <p class="hint-line tutor-offer passed"><a href="#tutor">Ask the tutor for a code review</a></p>
           @endif
         </div>
