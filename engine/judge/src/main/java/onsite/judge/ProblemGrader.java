@@ -45,6 +45,7 @@ public record ProblemGrader(Problem problem, Supplier<Judge> judge) implements G
     public List<String> mistakes(Submission code) throws IOException, InterruptedException, BrokenPackageException {
         return judge.get().mistakes().match(problem, code).stream()
                 .map(KnownMistake::description)
+                .distinct()
                 .toList();
     }
 }

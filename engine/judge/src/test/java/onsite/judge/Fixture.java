@@ -4,10 +4,12 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.stream.Stream;
 import onsite.catalog.ProblemCatalog;
 import onsite.exercise.Judgement;
 import onsite.exercise.JudgingListener;
@@ -145,5 +147,18 @@ final class Fixture {
             Thread.currentThread().interrupt();
             throw new IllegalStateException(e);
         }
+    }
+
+    /// Copies a small package with weak tests into a folder, and returns the copy.
+    static Path copyOfCountAtLeast(Path folder) throws IOException, URISyntaxException {
+        Path original = Path.of(Objects.requireNonNull(Fixture.class.getResource("verify/count-at-least"))
+                .toURI());
+        Path copy = folder.resolve("count-at-least");
+        try (Stream<Path> files = Files.walk(original)) {
+            for (Path file : files.toList()) {
+                Files.copy(file, copy.resolve(original.relativize(file).toString()));
+            }
+        }
+        return copy;
     }
 }

@@ -7,8 +7,6 @@ import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
-import java.util.stream.Stream;
 import onsite.catalog.ProblemPackage;
 import onsite.judge.verify.MutationReport;
 import onsite.judge.verify.PackageCheck;
@@ -32,14 +30,7 @@ class MutationTestingTest {
 
     @BeforeEach
     void copyThePackage() throws IOException, URISyntaxException {
-        Path original = Path.of(Objects.requireNonNull(MutationTestingTest.class.getResource("verify/count-at-least"))
-                .toURI());
-        pack = folder.resolve("count-at-least");
-        try (Stream<Path> files = Files.walk(original)) {
-            for (Path file : files.toList()) {
-                Files.copy(file, pack.resolve(original.relativize(file).toString()));
-            }
-        }
+        pack = Fixture.copyOfCountAtLeast(folder);
     }
 
     private PackageReport checked() throws InterruptedException {
