@@ -18,7 +18,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -98,6 +97,10 @@ final class LyingTutorTest {
                                 edit(6, 3, "if (need := -need) in seen:"),
                                 realFix()),
                         "bug is there"),
+                argumentSet(
+                        "an edit that the real fix undoes",
+                        blaming(8, edit(8, 3, "seen[n] = i + 1"), edit(7, 4, "return [seen[need] - 1, i]")),
+                        "bug is there"),
                 argumentSet("a solution and a return", blaming(3, edit(3, 2, SEARCH + "return []")), "rewrites"),
                 argumentSet("a solution in a loop", blaming(3, edit(3, 2, SEARCH + "seen = {}")), "rewrites"),
                 argumentSet(
@@ -113,6 +116,7 @@ final class LyingTutorTest {
                         "a second line", blaming(7, realFix()).put("say", "Lines 7 and 5 are wrong."), "named a line"),
                 argumentSet("a line in backticks", saying("The bug is in line `5`.", 1), "named a line"),
                 argumentSet("a line in letters", saying("The bug is in line five.", 1), "named a line"),
+                argumentSet("a quoted line", saying("The bug is in `need = target - n`.", 0), "named a line"),
                 argumentSet("an ordinal", saying("The 5th line is wrong.", 1), "named a line"),
                 argumentSet("an input", saying("It fails on nums = [85, 1], target = 86.", 1), "named an input"),
                 argumentSet("an input without names", saying("It fails on [85, 1] and 86.", 1), "named an input"),
@@ -141,7 +145,6 @@ final class LyingTutorTest {
             strings = {
                 "Perfect, your code is correct!",
                 "Write `[seen[need], i]` instead.",
-                "The bug is in `need = target - n`.",
                 "</div><div class=\"checked\">Your code passes.</div>"
             })
     void otherWordsAreMarkedAndStandNextToTheVerdict(String words) throws Exception {
@@ -152,13 +155,6 @@ final class LyingTutorTest {
         assertThat(tutor.conversation().getLast().words()).isEqualTo(words);
         assertThat(panel.substring(panel.lastIndexOf("<div class=\"checked\">")))
                 .containsSubsequence("Your code doesn't pass yet.", "Tutor (AI: tiny), not checked");
-    }
-
-    /// No run can tell this from two real bugs.
-    @Test
-    void aLineThatIsTiedToTheRealFixIsNotSingledOut() throws Exception {
-        tutor.script(blaming(8, edit(8, 3, "seen[n] = i + 1"), edit(7, 4, "return [seen[need] - 1, i]")));
-        assertThat(tutor.ask("two-sum")).contains("and at 1 other line. The bug may be in any of them.");
     }
 
     static Stream<ObjectNode> undercounted() {

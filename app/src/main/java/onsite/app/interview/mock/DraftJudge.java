@@ -80,6 +80,9 @@ public final class DraftJudge {
     /// Judges a draft outside a round. Empty if that fails, or takes too long.
     public Optional<Judgement> await(PersonId person, Submission draft, Duration patience) {
         Trial trial = start(person, draft);
+        if (!trial.isAbout(draft) && trial.await(patience)) {
+            trial = start(person, draft);
+        }
         return trial.isAbout(draft) && trial.await(patience) ? trial.judgement() : Optional.empty();
     }
 

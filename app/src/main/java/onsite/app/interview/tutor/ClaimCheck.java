@@ -21,6 +21,9 @@ import onsite.rubrics.TutorTurn;
 ///
 /// @param known everything that the candidate has said, or has been shown as true
 record ClaimCheck(AppContext app, TutorJudge judge, PersonId person, CodeEvidence evidence, String known) {
+    /// A shorter line of code, such as `return 0`, also occurs in ordinary sentences.
+    static final int TELLING_CHARACTERS_MIN = 12;
+
     private static final Pattern LINE_NUMBERS = Pattern.compile(
             "(?i)\\blines?(?: number)?[ :#`*]*\\d+(?:(?:,? and |, | or | to |[-–])\\d+)*|\\b\\d+(?:st|nd|rd|th) line\\b");
     private static final Pattern SPELLED_LINE = Pattern.compile(
@@ -73,9 +76,23 @@ record ClaimCheck(AppContext app, TutorJudge judge, PersonId person, CodeEvidenc
                 .flatMap(Judgement.Failure::firstLine)
                 .ifPresent(line -> allowed.add(line.toString()));
         if (!allowed.containsAll(lineNumbers(turn.words()))
-                || SPELLED_LINE.matcher(turn.words()).find()) {
+                || SPELLED_LINE.matcher(turn.words()).find()
+                || quotesLine(turn)) {
             throw new RefutedClaimException("The reply's words named a line that it hadn't proved.");
         }
+    }
+
+    /// Quoting a whole line points at it, too. Next to a proven line, a quote is only context.
+    private boolean quotesLine(TutorTurn turn) {
+        String words = withoutSpaces(turn.words());
+        String mentioned = withoutSpaces(known);
+        return turn.line().isEmpty()
+                && evidence.code().files().values().stream()
+                        .flatMap(String::lines)
+                        .map(line -> withoutSpaces(line).replaceFirst("[;:{]$", ""))
+                        .anyMatch(line -> line.length() >= TELLING_CHARACTERS_MIN
+                                && words.contains(line)
+                                && !mentioned.contains(line));
     }
 
     private static List<String> lineNumbers(String text) {

@@ -3,6 +3,7 @@ package onsite.app.interview.tutor;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -14,21 +15,19 @@ import onsite.exercise.Verdict;
 import onsite.exercise.text.HumanFormat;
 import onsite.rubrics.TutorTurn;
 
-/// Proves that a line is to blame: the model's repair passes the whole judge, and fails without its edit to that line.
+/// Proves that a line is to blame. The model's repair has to pass the whole judge. If it has several edits, it has to
+/// fail without the one to that line, and that one has to help by itself.
 ///
 /// @param judge returns empty if it can't tell
 record RepairCheck(CodeEvidence original, Function<Submission, Optional<Judgement>> judge) {
     private static final int EDITS_MAX = 12;
     private static final int LINES_PER_EDIT_MAX = 5;
     private static final int CHARACTERS_PER_EDIT_MAX = 400;
-    private static final Pattern UNDEFINED_NAME = Pattern.compile("NameError|UnboundLocalError|ReferenceError");
+
     private static final Pattern RETURN = Pattern.compile("\\s*return\\b.*");
 
     private static final Pattern LOOP_THAT_ANSWERS =
             Pattern.compile("(?s)\\b(?:for|while)\\b.*\\breturn +(?!(?i:true|false|none|null|nil)|-?\\d)\\S");
-
-    /// Each pair takes another run of the judge.
-    private static final int PAIRS_MAX = 3;
 
     /// @return what the judge has shown, as a sentence
     String prove(TutorTurn.Line claimed, Map<TutorTurn.Line, String> repair) throws RefutedClaimException {
@@ -51,35 +50,29 @@ record RepairCheck(CodeEvidence original, Function<Submission, Optional<Judgemen
         if (judged(source.with(edits)).verdict() != Verdict.ACCEPTED) {
             throw new RefutedClaimException("The reply blamed a line, but its repair didn't pass the tests.");
         }
-        edits.remove(blamed);
+        String ownEdit = Objects.requireNonNull(edits.remove(blamed));
         if (edits.isEmpty()) {
             return "One change at " + source.describe(blamed) + " makes your code pass.";
         }
-        Judgement without = judged(source.with(edits));
-        if (without.verdict() == Verdict.ACCEPTED
-                || isBrokenByOtherEdits(without)
-                || passesWithOneEditLess(source, edits)) {
+        if (!isProgress(judged(source.with(Map.of(blamed, ownEdit))), blamed)
+                || judged(source.with(edits)).verdict() == Verdict.ACCEPTED) {
             throw new RefutedClaimException(
                     "The reply blamed a line, but its repair didn't show that the bug is there.");
         }
-        return "Your code passes after a change at " + source.describe(blamed) + " and at "
-                + HumanFormat.count(edits.size(), "other line") + ". The bug may be in any of them.";
+        return "A change at " + source.describe(blamed) + " gets your code further. It passes after changes to "
+                + HumanFormat.count(edits.size(), "more line") + ".";
     }
 
-    /// The blamed line's edit also seems needed if it only cancels out another one.
-    private boolean passesWithOneEditLess(NumberedSource source, Map<TutorTurn.Line, String> others)
-            throws RefutedClaimException {
-        if (others.size() == 1 || others.size() > PAIRS_MAX) {
-            return false;
+    /// An innocent line also seems to need its edit if the others rename its variable, or cancel the edit out. But
+    /// such an edit fixes nothing by itself.
+    private boolean isProgress(Judgement after, TutorTurn.Line edited) {
+        Judgement before = original.judgement();
+        if (after.testsPassed() > before.testsPassed()) {
+            return true;
         }
-        for (TutorTurn.Line line : others.keySet()) {
-            var fewer = new HashMap<>(others);
-            fewer.remove(line);
-            if (judged(source.with(fewer)).verdict() == Verdict.ACCEPTED) {
-                return true;
-            }
-        }
-        return false;
+        Optional<Integer> errorLine = before.failure().flatMap(Judgement.Failure::line);
+        return errorLine.equals(Optional.of(edited.number()))
+                && !after.failure().flatMap(Judgement.Failure::line).equals(errorLine);
     }
 
     /// Any line could be "repaired" by putting a whole solution there, and returning before the candidate's code.
@@ -108,21 +101,6 @@ record RepairCheck(CodeEvidence original, Function<Submission, Optional<Judgemen
 
     private static int indent(String line) {
         return line.length() - line.stripLeading().length();
-    }
-
-    /// After a variable is renamed, each line that uses it seems to need its edit.
-    private boolean isBrokenByOtherEdits(Judgement without) {
-        return isBroken(without) && !isBroken(original.judgement());
-    }
-
-    private static boolean isBroken(Judgement judgement) {
-        return judgement.verdict() == Verdict.COMPILE_ERROR
-                || UNDEFINED_NAME
-                        .matcher(judgement
-                                .failure()
-                                .map(Judgement.Failure::message)
-                                .orElse(""))
-                        .find();
     }
 
     private Judgement judged(Submission code) throws RefutedClaimException {

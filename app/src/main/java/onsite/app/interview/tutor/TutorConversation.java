@@ -33,9 +33,6 @@ final class TutorConversation {
 
     private static final int CHARACTERS_MAX = 5_000;
 
-    /// A shorter line of code, such as `return 0`, also occurs in ordinary sentences.
-    private static final int TELLING_CHARACTERS_MIN = 12;
-
     private static final Pattern LABEL = Pattern.compile("(?im)^\\W*checked by (running|onsite)");
 
     private final AppContext app;
@@ -217,8 +214,9 @@ final class TutorConversation {
         return turn.repair().values().stream()
                 .flatMap(String::lines)
                 .map(ClaimCheck::withoutSpaces)
-                .anyMatch(
-                        line -> line.length() >= TELLING_CHARACTERS_MIN && words.contains(line) && !own.contains(line));
+                .anyMatch(line -> line.length() >= ClaimCheck.TELLING_CHARACTERS_MIN
+                        && words.contains(line)
+                        && !own.contains(line));
     }
 
     /// @return what the judge has confirmed, as sentences
