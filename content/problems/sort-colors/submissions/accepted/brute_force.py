@@ -1,0 +1,3 @@
+class Solution:
+    def sort_colors(self, nums: list[int]) -> None:
+        nums.sort()
