@@ -103,7 +103,7 @@ final class TutorTest {
     void oneOfSeveralBugsCanBeProved() throws Exception {
         tutor.type("two-sum", BUGGY.replace("target - n", "target + n").replace("= i", "= n"));
         tutor.script(blaming(5, edit(5, 3, "need = target - n"), realFix(), edit(8, 3, "seen[n] = i")));
-        assertThat(tutor.ask("two-sum")).containsSubsequence("Checked by", "line 5", "2 other lines");
+        assertThat(tutor.ask("two-sum")).containsSubsequence("Checked by", "line 5", "2 more lines");
     }
 
     @Tag("long")

@@ -34,7 +34,13 @@ class EditorialTest {
                 .as(problem.slug().text())
                 .extracting(Editorial.Solution::language)
                 .contains("java", "python", "go");
-        assertThat(solutions(problem)).anyMatch(Block.Solutions::best);
+        assertThat(solutions(problem).filter(Block.Solutions::best).flatMap(each -> each.each().stream()))
+                .as(problem.slug().text())
+                .extracting(Editorial.Solution::language)
+                .contains("cpp", "typescript", "javascript");
+        assertThat(solutions(problem))
+                .as(problem.slug().text())
+                .allMatch(approach -> approach.first("python").language().equals("python"));
         assertThat(problem.editorial()).doesNotContain("```python", "```java", "```go");
     }
 
