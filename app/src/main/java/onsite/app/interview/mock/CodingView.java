@@ -2,15 +2,10 @@ package onsite.app.interview.mock;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.app.platform.roundformats.ClarifyingQuestions;
 import onsite.app.platform.rounds.RoundExerciseState;
@@ -147,7 +142,7 @@ public record CodingView(
         boolean debugging = item.plan().type() == RoundType.DEBUGGING;
         List<InitialEditorCode> codes = new ArrayList<>();
         for (Language language : Language.PROGRAMMING) {
-            Optional<String> broken = debugging ? withAMistake(problem, language) : Optional.empty();
+            Optional<String> broken = debugging ? BuggyStarter.of(problem, language) : Optional.empty();
             codes.add(InitialEditorCode.of(
                     language,
                     mock.mocks().available().test(language),
@@ -157,28 +152,6 @@ public record CodingView(
                             .findFirst()));
         }
         return codes;
-    }
-
-    /// The buggy starter code for a debugging round: the package's first wrong answer, without its leading
-    /// comments, which describe the bug.
-    private static Optional<String> withAMistake(Problem problem, Language language) {
-        Path folder = problem.directory().resolve("submissions").resolve("wrong_answer");
-        if (!Files.isDirectory(folder)) {
-            return Optional.empty();
-        }
-        try (Stream<Path> files = Files.list(folder)) {
-            Optional<Path> first = files.filter(f -> f.toString().endsWith("." + language.extension()))
-                    .sorted()
-                    .findFirst();
-            return first.isEmpty()
-                    ? Optional.empty()
-                    : Optional.of(Files.readString(first.get())
-                            .lines()
-                            .dropWhile(line -> line.isBlank() || line.startsWith("//") || line.startsWith("#"))
-                            .collect(Collectors.joining("\n", "", "\n")));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     /// The language of the latest draft; otherwise the candidate's usual one; otherwise any that's installed.
