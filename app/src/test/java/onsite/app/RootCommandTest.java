@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
 import onsite.app.platform.command.CommandContext;
 import onsite.app.platform.terminal.Terminal;
 import org.junit.jupiter.api.BeforeAll;
@@ -61,15 +60,6 @@ class RootCommandTest {
         assertThat(run("--version").out()).isEqualTo("Onsite 1\ncommit unknown\n");
     }
 
-    private static Path packaged(String folder, String extension) throws IOException {
-        try (Stream<Path> files = Files.list(TWO_SUM.resolve(folder))) {
-            return files.filter(file -> file.toString().endsWith(extension))
-                    .sorted()
-                    .findFirst()
-                    .orElseThrow();
-        }
-    }
-
     @BeforeAll
     static void contentIsThere() {
         assertThat(TWO_SUM).isDirectory();
@@ -100,7 +90,7 @@ class RootCommandTest {
 
     @Test
     void anAcceptedFileExitsWithZero() throws Exception {
-        Ran ran = run("judge", "--json", packaged("accepted", ".py").toString());
+        Ran ran = run("judge", "--json", TWO_SUM.resolve("accepted/solution.py").toString());
 
         assertThat(ran.exit()).isZero();
         assertThat(ran.out()).hasLineCount(1);
@@ -113,7 +103,7 @@ class RootCommandTest {
 
     @Test
     void aStatedComplexityIsAnswered() throws Exception {
-        String file = packaged("accepted", ".py").toString();
+        String file = TWO_SUM.resolve("accepted/solution.py").toString();
 
         JsonNode json = JSON.readTree(
                 run("judge", "--json", "--complexity", "2^n", file).out());
@@ -130,7 +120,8 @@ class RootCommandTest {
 
     @Test
     void aWrongOneExitsWithOneAndShowsItsTest() throws Exception {
-        Ran ran = run("judge", packaged("wrong_answer", ".py").toString());
+        Ran ran =
+                run("judge", TWO_SUM.resolve("wrong_answer/answers_amounts.py").toString());
 
         assertThat(ran.exit()).isEqualTo(1);
         assertThat(ran.out())
@@ -154,7 +145,10 @@ class RootCommandTest {
                 FeatureRegistry.ALL);
 
         RootCommand.run(
-                context, port -> 0, "judge", packaged("wrong_answer", ".py").toString());
+                context,
+                port -> 0,
+                "judge",
+                TWO_SUM.resolve("wrong_answer/answers_amounts.py").toString());
 
         assertThat(screen.toString(StandardCharsets.UTF_8).lines().map(line -> line.split("  ")[0]))
                 .containsOnlyOnce("✗ Wrong Answer")
@@ -182,7 +176,7 @@ class RootCommandTest {
         Path file = folder.resolve("solution.py");
         assertThat(started.exit()).isZero();
         assertThat(started.out()).contains("Wrote " + file, "./onsite judge " + file);
-        Files.copy(packaged("accepted", ".py"), file, StandardCopyOption.REPLACE_EXISTING);
+        Files.copy(TWO_SUM.resolve("accepted/solution.py"), file, StandardCopyOption.REPLACE_EXISTING);
         assertThat(run("judge", file.toString()).exit()).isZero();
     }
 
@@ -196,7 +190,7 @@ class RootCommandTest {
 
     @Test
     void whatCantBeJudgedIsSaidInOneSentence() throws Exception {
-        Path good = packaged("accepted", ".java");
+        Path good = TWO_SUM.resolve("accepted/Solution.java");
         Path empty = Files.writeString(directory.resolve("empty.java"), "");
         Path large = Files.write(directory.resolve("large.java"), new byte[10_000_000]);
         Path binary = Files.write(directory.resolve("binary.java"), new byte[] {(byte) 0xca, (byte) 0xfe, 1});
@@ -229,7 +223,7 @@ class RootCommandTest {
                 run(
                         Map.of("ONSITE_HOME", file.toString()),
                         "judge",
-                        packaged("accepted", ".py").toString()),
+                        TWO_SUM.resolve("accepted/solution.py").toString()),
                 "can't be read and written");
     }
 
@@ -242,7 +236,7 @@ class RootCommandTest {
                 run(
                         Map.of("ONSITE_HOME", home.toString()),
                         "judge",
-                        packaged("accepted", ".py").toString()),
+                        TWO_SUM.resolve("accepted/solution.py").toString()),
                 "needs a folder that it can write to at " + file);
     }
 
@@ -367,7 +361,7 @@ class RootCommandTest {
     /// An editor that replaces the file: writes another one and renames it over the first.
     @Test
     void watchJudgesAgainWhenTheFileIsReplaced() throws Exception {
-        Path file = Files.copy(packaged("wrong_answer", ".py"), directory.resolve("solution.py"));
+        Path file = Files.copy(TWO_SUM.resolve("wrong_answer/answers_amounts.py"), directory.resolve("solution.py"));
         var lines = new Lines();
         var context = new CommandContext(
                 new Terminal(lines, lines, onsite.app.platform.terminal.TerminalColors.NONE, false),
@@ -382,7 +376,7 @@ class RootCommandTest {
         try {
             lines.await("Watching ").join();
             CompletableFuture<String> accepted = lines.await("✓ Accepted");
-            Path other = Files.copy(packaged("accepted", ".py"), directory.resolve("solution.py~"));
+            Path other = Files.copy(TWO_SUM.resolve("accepted/solution.py"), directory.resolve("solution.py~"));
             Files.move(other, file, StandardCopyOption.REPLACE_EXISTING);
             assertThat(accepted.join()).startsWith("✓ Accepted");
 

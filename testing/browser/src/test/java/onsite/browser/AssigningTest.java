@@ -53,7 +53,7 @@ class AssigningTest {
             ines.open("/").seeNoBarrier("Today with assignments");
             ines.button("Share").click();
             click(ines, "Start: Exercises");
-            ines.shown("Code").write("Python", Onsite.submission("two-sum", "wrong_answer", "py"));
+            ines.shown("Code").write("Python", Onsite.submission("two-sum", "wrong_answer", "answers_amounts.py"));
             for (int i = 0; i < 3; i++) {
                 ines.openProblem("two-sum");
                 ines.page().waitForResponse("**/events", ines::submit);

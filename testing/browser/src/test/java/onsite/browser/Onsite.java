@@ -103,19 +103,19 @@ final class Onsite implements AutoCloseable {
                 .text();
     }
 
-    /// The text of a packaged submission: the first in its folder that is written in the language.
-    static String submission(String problem, String verdict, String extension) {
+    /// The text of a packaged submission: the first in its folder whose name has this ending.
+    static String submission(String problem, String verdict, String ending) {
         Path folder = content()
                 .resolve("problems")
                 .resolve(problem)
                 .resolve("submissions")
                 .resolve(verdict);
         try (var files = Files.list(folder)) {
-            Path file = files.filter(f -> f.toString().endsWith("." + extension))
-                    .filter(f -> !f.getFileName().toString().startsWith("BruteForce"))
+            Path file = files.filter(f -> f.toString().endsWith(ending))
+                    .filter(f -> !f.getFileName().toString().matches("(BruteForce|brute_force)\\..*"))
                     .sorted()
                     .findFirst()
-                    .orElseThrow(() -> new IllegalStateException("no ." + extension + " in " + folder));
+                    .orElseThrow(() -> new IllegalStateException("no " + ending + " in " + folder));
             return Files.readString(file);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
