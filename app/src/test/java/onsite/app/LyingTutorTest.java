@@ -154,7 +154,7 @@ final class LyingTutorTest {
         String panel = tutor.ask("two-sum");
         assertThat(tutor.conversation().getLast().words()).isEqualTo(words);
         assertThat(panel.substring(panel.lastIndexOf("<div class=\"checked\">")))
-                .containsSubsequence("Your code doesn't pass yet.", "Tutor (AI: tiny), not checked");
+                .containsSubsequence("Your code failed when you asked.", "Tutor (AI: tiny), not checked");
     }
 
     static Stream<ObjectNode> undercounted() {

@@ -164,7 +164,8 @@ final class TutorTest {
 
         tutor.script(saying("Name it for what it holds:\n```python\nindex_of = {}\n```", 2)
                 .put("line", 3));
-        assertThat(tutor.ask("two-sum")).containsSubsequence("Your code passes.", "index_of", "See line 3");
+        assertThat(tutor.ask("two-sum"))
+                .containsSubsequence("Your code passed when you asked.", "index_of", "See line 3");
         assertThat(tutor.chat.requests().getFirst().text()).doesNotContain("\"repair\"");
         assertThat(tutor.hints()).isEmpty();
     }

@@ -79,11 +79,24 @@ public final class DraftJudge {
 
     /// Judges a draft outside a round. Empty if that fails, or takes too long.
     public Optional<Judgement> await(PersonId person, Submission draft, Duration patience) {
+        forgetFailure(person);
         Trial trial = start(person, draft);
         if (!trial.isAbout(draft) && trial.await(patience)) {
             trial = start(person, draft);
         }
         return trial.isAbout(draft) && trial.await(patience) ? trial.judgement() : Optional.empty();
+    }
+
+    /// Lets the next question try again after a judge error.
+    private synchronized void forgetFailure(PersonId person) {
+        Trial earlier = trials.get(person);
+        if (earlier != null
+                && earlier.judgement()
+                        .filter(each -> each.verdict() == Verdict.JUDGE_ERROR)
+                        .isPresent()) {
+            trials.remove(person);
+            earlier.subscription.close();
+        }
     }
 
     /// Starts judging a draft, unless that has happened. Returns an earlier draft's trial while that's still running.

@@ -78,7 +78,7 @@ record ClaimCheck(AppContext app, TutorJudge judge, PersonId person, CodeEvidenc
         if (!allowed.containsAll(lineNumbers(turn.words()))
                 || SPELLED_LINE.matcher(turn.words()).find()
                 || quotesLine(turn)) {
-            throw new RefutedClaimException("The reply's words named a line that it hadn't proved.");
+            throw new RefutedClaimException("The reply named a line that it hadn't proved.");
         }
     }
 
@@ -124,7 +124,7 @@ record ClaimCheck(AppContext app, TutorJudge judge, PersonId person, CodeEvidenc
         Stream<String> unnamed =
                 UNNAMED_ARGUMENT.matcher(turn.words()).results().map(found -> found.group(1));
         if (Stream.concat(named, unnamed).anyMatch(value -> !allowed.contains(withoutSpaces(value)))) {
-            throw new RefutedClaimException("The reply's words named an input that Onsite wasn't asked to run.");
+            throw new RefutedClaimException("The reply named an input that Onsite wasn't asked to run.");
         }
     }
 

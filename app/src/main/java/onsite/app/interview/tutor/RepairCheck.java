@@ -52,7 +52,11 @@ record RepairCheck(CodeEvidence original, Function<Submission, Optional<Judgemen
         }
         String ownEdit = Objects.requireNonNull(edits.remove(blamed));
         if (edits.isEmpty()) {
-            return "One change at " + source.describe(blamed) + " makes your code pass.";
+            long lines = ownEdit.lines().count();
+            String change = lines > 1
+                    ? "Replacing " + source.describe(blamed) + " with " + lines + " lines"
+                    : "One change at " + source.describe(blamed);
+            return change + " makes your code pass.";
         }
         if (!isProgress(judged(source.with(Map.of(blamed, ownEdit))), blamed)
                 || judged(source.with(edits)).verdict() == Verdict.ACCEPTED) {
@@ -69,6 +73,10 @@ record RepairCheck(CodeEvidence original, Function<Submission, Optional<Judgemen
         Judgement before = original.judgement();
         if (after.testsPassed() > before.testsPassed()) {
             return true;
+        }
+        if (after.testsPassed() < before.testsPassed()
+                || (after.verdict() == Verdict.COMPILE_ERROR && before.verdict() != Verdict.COMPILE_ERROR)) {
+            return false;
         }
         Optional<Integer> errorLine = before.failure().flatMap(Judgement.Failure::line);
         return errorLine.equals(Optional.of(edited.number()))

@@ -1,6 +1,6 @@
 package onsite.app.interview.tutor;
 
-import java.time.LocalDate;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,6 +16,8 @@ import onsite.app.platform.roundformats.ClarifyingQuestions;
 import onsite.app.platform.store.JournalEntry;
 import onsite.app.platform.store.TutorExchange;
 import onsite.catalog.InputNotation;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.Judgement;
 import onsite.exercise.Problem;
 import onsite.exercise.Submission;
 import onsite.localmodels.questions.StatementSentenceAnswers;
@@ -34,6 +36,9 @@ final class TutorConversation {
     private static final int CHARACTERS_MAX = 5_000;
 
     private static final Pattern LABEL = Pattern.compile("(?im)^\\W*checked by (running|onsite)");
+
+    /// Older questions were about other code.
+    private static final Duration ONE_ATTEMPT = Duration.ofDays(1);
 
     private final AppContext app;
     private final List<Feature> features;
@@ -59,6 +64,7 @@ final class TutorConversation {
         this.topic = topic;
         this.question = question;
         earlier = user.journal().hints().conversation(topic.id()).stream()
+                .filter(entry -> entry.at().isAfter(app.now().minus(ONE_ATTEMPT)))
                 .map(JournalEntry::body)
                 .toList();
         Optional<Problem> problem = app.catalog().problem(topic.id());
@@ -170,8 +176,7 @@ final class TutorConversation {
         }
         boolean hasSecret =
                 !topic.isFree() && evidence.filter(CodeEvidence::isFinished).isEmpty();
-        boolean helps =
-                turn.help() > 0 || turn.line().isPresent() || !turn.input().isEmpty();
+        boolean helps = helps(turn);
         requireOneStep(turn, hasSecret, helps);
         boolean provesLine = isHidden && fails();
         List<String> checked = check(turn, provesLine);
@@ -182,17 +187,28 @@ final class TutorConversation {
         return exchange;
     }
 
-    /// Help with code that has had its rating would count against the next review.
     private boolean wasAccepted() {
-        return topic.work()
-                .code()
-                .flatMap(code -> user.journal()
+        Optional<Submission> code = topic.work().code();
+        if (code.isEmpty()) {
+            return false;
+        }
+        ExerciseId stage = code.get().exercise();
+        return user.hasSolvedToday(stage, app.now())
+                || user.journal()
                         .history()
-                        .lastAccepted(code.exercise(), Optional.empty())
-                        .filter(accepted -> accepted.submission().files().equals(code.files())
-                                || LocalDate.ofInstant(accepted.at(), app.zone())
-                                        .equals(app.today())))
-                .isPresent();
+                        .lastAccepted(stage, Optional.empty())
+                        .filter(accepted ->
+                                accepted.submission().files().equals(code.get().files()))
+                        .isPresent();
+    }
+
+    /// An input or a line is help, whatever the model says, unless an error message has that line.
+    private boolean helps(TutorTurn turn) {
+        Optional<Integer> errorLine =
+                evidence.flatMap(found -> found.judgement().failure()).flatMap(Judgement.Failure::firstLine);
+        boolean findsLine = turn.line().isPresent()
+                && !turn.line().map(TutorTurn.Line::number).equals(errorLine);
+        return turn.help() > 0 || findsLine || !turn.input().isEmpty();
     }
 
     private void requireOneStep(TutorTurn turn, boolean hasSecret, boolean helps) throws RefutedClaimException {
@@ -247,7 +263,7 @@ final class TutorConversation {
         }
         // The verdict stands next to the words, in case they praise wrong code or fault right code.
         if (checked.isEmpty() && topic.work().edited()) {
-            checked.add(found.passes() ? "Your code passes." : "Your code doesn't pass yet.");
+            checked.add(found.passes() ? "Your code passed when you asked." : "Your code failed when you asked.");
         }
         return checked;
     }

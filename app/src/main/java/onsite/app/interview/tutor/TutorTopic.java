@@ -32,11 +32,12 @@ record TutorTopic(
 
     /// Finds the topic in a request's path.
     ///
-    /// @throws HttpErrorException if there is none, or a mock round is asking for it
+    /// @throws HttpErrorException if there is none, or a mock round is open
     static TutorTopic of(AppContext app, List<Feature> features, UserContext user, Context request) {
         ExerciseId id = id(request.pathParam("topic"));
-        if (user.withholdsAnswer(id)) {
-            throw HttpErrors.conflict("No tutor", "The tutor is off until your mock round is over.");
+        if (user.practice().rounds().isAnyOpen(app.now()) || user.withholdsAnswer(id)) {
+            throw HttpErrors.conflict(
+                    "No tutor", "The tutor is off until your mock round is over. You can finish it on the Mock page.");
         }
         // The page has what the candidate can see, such as a debrief, and nothing that's still hidden.
         String page = HumanFormat.truncate(FormParams.field(request, "page"), PAGE_CHARACTERS_MAX);

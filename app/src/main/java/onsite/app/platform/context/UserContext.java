@@ -1,5 +1,6 @@
 package onsite.app.platform.context;
 
+import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Supplier;
 import onsite.app.platform.practice.ExerciseRegistry;
@@ -106,5 +107,15 @@ public record UserContext(
     /// Whether a round asks for this exercise now, or may still follow up on it.
     public boolean withholdsAnswer(ExerciseId exercise) {
         return lock.round(exercise).isPresent() || pendingFollowUps(exercise).isPresent();
+    }
+
+    /// Whether the exercise has had its rating today. Help after that is free,
+    /// or it would count against the next review.
+    public boolean hasSolvedToday(ExerciseId exercise, Instant now) {
+        var days = journal.zones().itinerary(practice.zone());
+        return journal.history()
+                .lastAccepted(exercise, Optional.empty())
+                .filter(accepted -> days.dayOf(accepted.at()).equals(days.dayOf(now)))
+                .isPresent();
     }
 }

@@ -54,11 +54,13 @@ record MistakeHints(AppContext app, UserContext user, ExerciseId exercise) {
             log.debug("the code wasn't compared with known mistakes", e); // the prepared hints still work
             return false;
         }
-        String hint = "Your code behaves like a solution that " + String.join(". Or like one that ", mistakes) + ".";
+        String hint = "Your code behaves like a solution that " + String.join("; or like one that ", mistakes) + ".";
         if (mistakes.isEmpty() || shown().contains(hint)) {
             return false;
         }
-        user.journal().hints().record(exercise, TutorExchange.ofMistake(hint), app.now());
+        user.journal()
+                .hints()
+                .record(exercise, TutorExchange.ofMistake(hint, !user.hasSolvedToday(exercise, app.now())), app.now());
         return true;
     }
 }

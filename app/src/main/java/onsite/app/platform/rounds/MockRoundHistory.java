@@ -57,6 +57,12 @@ public final class MockRoundHistory {
                 .findFirst();
     }
 
+    /// Whether any round is neither over nor abandoned.
+    public synchronized boolean isAnyOpen(Instant now) {
+        refresh();
+        return open.stream().anyMatch(round -> !isAbandoned(round, now));
+    }
+
     /// The rounds with this exercise, whether or not they have ended.
     public synchronized List<RoundState> about(ExerciseId exercise) {
         refresh();

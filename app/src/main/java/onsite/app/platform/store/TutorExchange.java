@@ -15,8 +15,8 @@ public record TutorExchange(
         checked = List.copyOf(checked);
     }
 
-    public static TutorExchange ofMistake(String hint) {
-        return new TutorExchange("", hint, "", "", List.of(), true);
+    public static TutorExchange ofMistake(String hint, boolean counted) {
+        return new TutorExchange("", hint, "", "", List.of(), counted);
     }
 
     public boolean namesMistake() {
