@@ -1,4 +1,4 @@
-# Wrong: assumes that no distance exceeds the longer side of the matrix.
+# Wrong: assumes no distance exceeds the longer side of the matrix.
 class Solution:
     def update_matrix(self, mat: list[list[int]]) -> list[list[int]]:
         rows, columns = len(mat), len(mat[0])

@@ -1,4 +1,4 @@
-# Wrong: assumes that the swipes are in chronological order.
+# Wrong: assumes the swipes are in chronological order.
 from collections import defaultdict
 
 

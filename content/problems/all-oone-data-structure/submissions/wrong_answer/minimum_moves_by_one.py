@@ -1,7 +1,7 @@
 from collections import defaultdict
 
 
-# Wrong: assumes that the lowest count rises by at most 1 when a key is removed.
+# Wrong: assumes the lowest count rises by at most 1 when a key is removed.
 class AllOne:
     def __init__(self):
         self.counts, self.keys = defaultdict(int), defaultdict(set)

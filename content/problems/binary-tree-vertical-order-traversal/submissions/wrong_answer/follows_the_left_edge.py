@@ -1,4 +1,4 @@
-# Wrong: assumes that following left children leads to the leftmost column.
+# Wrong: assumes following left children leads to the leftmost column.
 class Solution:
     def vertical_order(self, root: TreeNode | None) -> list[list[int]]:
         if not root:

@@ -1,7 +1,7 @@
 import java.util.ArrayList;
 import java.util.List;
 
-// Wrong: assumes that each group is already sorted.
+// Wrong: assumes each group is already sorted.
 class Solution {
     String[] expand(String s) {
         List<char[]> options = new ArrayList<>();

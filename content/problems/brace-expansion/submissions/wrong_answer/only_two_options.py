@@ -1,4 +1,4 @@
-# Wrong: assumes that every group has two letters.
+# Wrong: assumes every group has two letters.
 class Solution:
     def expand(self, s: str) -> list[str]:
         options = []

@@ -1,4 +1,4 @@
-# Wrong: assumes that a trip uses the buses in the order of the input.
+# Wrong: assumes a trip uses the buses in the order of the input.
 class Solution:
     def num_buses_to_destination(self, routes: list[list[int]], source: int, target: int) -> int:
         rides = {source: 0}

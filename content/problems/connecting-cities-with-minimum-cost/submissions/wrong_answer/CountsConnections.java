@@ -1,7 +1,7 @@
 import java.util.Arrays;
 import java.util.Comparator;
 
-// Wrong: assumes that any `n - 1` connections are enough to connect all cities.
+// Wrong: assumes any `n - 1` connections are enough to connect all cities.
 class Solution {
     private int[] parent;
 

@@ -1,4 +1,4 @@
-# Wrong: assumes that the tree is balanced.
+# Wrong: assumes the tree is balanced.
 class Solution:
     def build_tree(self, inorder: list[int], postorder: list[int]) -> TreeNode:
         roots = reversed(postorder)

@@ -1,4 +1,4 @@
-# Wrong: assumes that any value in a neighboring bucket is close enough.
+# Wrong: assumes any value in a neighboring bucket is close enough.
 class Solution:
     def contains_nearby_almost_duplicate(self, nums: list[int], index_diff: int, value_diff: int) -> bool:
         latest = {}

@@ -1,4 +1,4 @@
-# Wrong: assumes that the right subtree is always perfect.
+# Wrong: assumes the right subtree is always perfect.
 class Solution:
     def count_nodes(self, root: TreeNode | None) -> int:
         def height(node):

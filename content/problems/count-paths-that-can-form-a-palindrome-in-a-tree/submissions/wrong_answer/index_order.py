@@ -1,4 +1,4 @@
-# Wrong: assumes that parents come before their children.
+# Wrong: assumes parents come before their children.
 from collections import Counter
 
 

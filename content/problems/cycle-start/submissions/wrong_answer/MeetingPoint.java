@@ -1,4 +1,4 @@
-// Wrong: assumes that the cycle starts where the slow and fast pointers meet.
+// Wrong: assumes the cycle starts where the slow and fast pointers meet.
 class Solution {
     int cycleStart(ListNode head) {
         ListNode slow = head;

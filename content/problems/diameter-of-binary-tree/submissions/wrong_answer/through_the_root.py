@@ -1,4 +1,4 @@
-# Wrong: assumes that the longest path goes through the root.
+# Wrong: assumes the longest path goes through the root.
 class Solution:
     def diameter_of_binary_tree(self, root: TreeNode) -> int:
         return self.height(root.left) + self.height(root.right)

@@ -1,4 +1,4 @@
-# Wrong: assumes that each length has one digit, which fails for strings of ten or more characters.
+# Wrong: assumes each length has one digit, which fails for strings of ten or more characters.
 class Solution:
     def encode(self, strs: list[str]) -> str:
         return "".join(f"{len(each)}#{each}" for each in strs)

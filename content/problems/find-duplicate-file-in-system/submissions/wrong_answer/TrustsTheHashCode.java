@@ -3,7 +3,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-// Wrong: assumes that contents with the same hash code are equal.
+// Wrong: assumes contents with the same hash code are equal.
 class Solution {
     List<List<String>> findDuplicate(String[] paths) {
         Map<Integer, List<String>> byContent = new HashMap<>();

@@ -1,4 +1,4 @@
-# Wrong: assumes that the best pairs use about √k values of each array.
+# Wrong: assumes the best pairs use about √k values of each array.
 from math import isqrt
 
 

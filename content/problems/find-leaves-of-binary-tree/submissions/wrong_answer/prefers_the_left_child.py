@@ -1,4 +1,4 @@
-# Wrong: assumes that a left subtree is at least as tall as its sibling.
+# Wrong: assumes a left subtree is at least as tall as its sibling.
 class Solution:
     def find_leaves(self, root: TreeNode | None) -> list[list[int]]:
         rounds = []

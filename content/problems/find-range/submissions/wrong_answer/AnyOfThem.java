@@ -1,6 +1,6 @@
 import java.util.Arrays;
 
-// Wrong: assumes that whichever match binary search finds is the first occurrence.
+// Wrong: assumes whichever match binary search finds is the first occurrence.
 class Solution {
     int[][] ranges(int[] sorted, int[] targets) {
         int[][] ranges = new int[targets.length][];

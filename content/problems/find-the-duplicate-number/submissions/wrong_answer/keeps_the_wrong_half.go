@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: assumes that the duplicate is at most x when exactly x elements are at most x.
+// Wrong: assumes the duplicate is at most x when exactly x elements are at most x.
 func findDuplicate(nums []int) int {
 	low, high := 1, len(nums)-1
 	for low < high {

@@ -1,4 +1,4 @@
-# Wrong: assumes that the h-index equals some paper's citation count.
+# Wrong: assumes the h-index equals some paper's citation count.
 class Solution:
     def h_index(self, citations: list[int]) -> int:
         for rank, count in enumerate(sorted(citations, reverse=True), 1):

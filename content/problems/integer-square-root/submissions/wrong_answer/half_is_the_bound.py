@@ -1,4 +1,4 @@
-# Wrong: assumes that the square root is at most `x / 2`, so it returns 0 for 1.
+# Wrong: assumes the square root is at most `x / 2`, which isn't true for `x = 1`.
 class Solution:
     def mySqrt(self, x: int) -> int:
         low, high = 0, x // 2

@@ -1,4 +1,4 @@
-# Wrong: assumes that a block can start anywhere.
+# Wrong: assumes a block can start anywhere.
 class Solution:
     def ipToCIDR(self, ip: str, n: int) -> list[str]:
         start = int.from_bytes(map(int, ip.split(".")), "big")

@@ -1,4 +1,4 @@
-# Wrong: assumes that if `a` becomes `b`, then `b` must become `a`.
+# Wrong: assumes if `a` becomes `b`, then `b` must become `a`.
 class Solution:
     def is_isomorphic(self, s: str, t: str) -> bool:
         partners = {}

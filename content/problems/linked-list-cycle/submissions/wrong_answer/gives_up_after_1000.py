@@ -1,4 +1,4 @@
-# Wrong: assumes that any list of more than 1,000 nodes has a cycle.
+# Wrong: assumes any list of more than 1,000 nodes has a cycle.
 class Solution:
     def has_cycle(self, head: ListNode | None) -> bool:
         node = head

@@ -1,4 +1,4 @@
-# Wrong: assumes that a hash set keeps its numbers in sorted order.
+# Wrong: assumes a hash set keeps its numbers in sorted order.
 class Solution:
     def longest_consecutive(self, nums: list[int]) -> int:
         if not nums:

@@ -1,7 +1,7 @@
 import java.util.HashMap;
 import java.util.Map;
 
-// Wrong: assumes that substrings with the same 32-bit hash are equal.
+// Wrong: assumes substrings with the same 32-bit hash are equal.
 class Solution {
     String longestDupSubstring(String s) {
         for (int length = s.length() - 1; length > 0; length--) {

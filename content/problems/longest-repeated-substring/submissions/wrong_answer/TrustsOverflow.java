@@ -1,7 +1,7 @@
 import java.util.HashMap;
 import java.util.Map;
 
-// Wrong: assumes that substrings with the same rolling hash modulo 2⁶⁴ are equal.
+// Wrong: assumes substrings with the same rolling hash modulo 2⁶⁴ are equal.
 class Solution {
     private static final long FACTOR = 1_000_003;
 

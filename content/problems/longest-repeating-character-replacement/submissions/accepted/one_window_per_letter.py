@@ -10,5 +10,6 @@ class Solution:
                     if s[start] != kept:
                         replaced -= 1
                     start += 1
-                longest = max(longest, end - start + 1)
+                if end - start >= longest:
+                    longest = end - start + 1
         return longest

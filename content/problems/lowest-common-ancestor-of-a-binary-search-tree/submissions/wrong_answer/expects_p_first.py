@@ -1,4 +1,4 @@
-# Wrong: assumes that `p` is smaller than `q`.
+# Wrong: assumes `p` is smaller than `q`.
 class Solution:
     def lowest_common_ancestor(self, root: TreeNode, p: TreeNode, q: TreeNode) -> TreeNode | None:
         node = root

@@ -1,4 +1,4 @@
-# Wrong: assumes that the tree is a binary search tree.
+# Wrong: assumes the tree is a binary search tree.
 class Solution:
     def lowest_common_ancestor(self, p, q):
         low, high = sorted([p.val, q.val])

@@ -1,4 +1,4 @@
-# Wrong: assumes that `p` is at least as deep as `q`.
+# Wrong: assumes `p` is at least as deep as `q`.
 class Solution:
     def lowest_common_ancestor(self, p, q):
         def depth(node):

@@ -1,4 +1,4 @@
-// Wrong: assumes that the tree is a binary search tree.
+// Wrong: assumes the tree is a binary search tree.
 class Solution {
     TreeNode lowestCommonAncestor(TreeNode root, TreeNode p, TreeNode q) {
         if (root.left != null && p.val < root.val && q.val < root.val) {

@@ -1,4 +1,4 @@
-// Wrong: assumes that the tree is a binary search tree.
+// Wrong: assumes the tree is a binary search tree.
 class Solution {
     int lowestCommonAncestor(TreeNode root, int p, int q) {
         TreeNode node = root;

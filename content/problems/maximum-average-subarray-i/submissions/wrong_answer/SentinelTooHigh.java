@@ -1,4 +1,4 @@
-// Wrong: assumes that the best sum is at least -1,000,000.
+// Wrong: assumes the best sum is at least -1,000,000.
 class Solution {
     double findMaxAverage(int[] nums, int k) {
         int sum = 0;

@@ -1,4 +1,4 @@
-# Wrong: assumes that wrapping can't help if the total is negative.
+# Wrong: assumes wrapping can't help if the total is negative.
 class Solution:
     def max_subarray_sum_circular(self, nums: list[int]) -> int:
         max_ending = min_ending = 0

@@ -1,4 +1,4 @@
-# Wrong: assumes that no cable costs more than two million.
+# Wrong: assumes no cable costs more than two million.
 class Solution:
     def min_cost_connect_points(self, points: list[list[int]]) -> int:
         cost = {(x, y): 2_000_000 for x, y in points[1:]}

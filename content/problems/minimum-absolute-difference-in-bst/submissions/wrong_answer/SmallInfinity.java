@@ -1,7 +1,7 @@
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-// Wrong: assumes that the smallest difference is at most 10,000.
+// Wrong: assumes the smallest difference is at most 10,000.
 class Solution {
     int getMinimumDifference(TreeNode root) {
         int best = 10_000;

@@ -1,4 +1,4 @@
-# Wrong: assumes that each edge connects to node 0 through edges listed before it.
+# Wrong: assumes each edge connects to node 0 through edges listed before it.
 class Solution:
     def min_edge_reversals(self, n: int, edges: list[list[int]]) -> list[int]:
         offset = {0: 0}

@@ -1,4 +1,4 @@
-# Wrong: assumes that a parent has a smaller number than its child.
+# Wrong: assumes a parent has a smaller number than its child.
 class Solution:
     def min_edge_reversals(self, n: int, edges: list[list[int]]) -> list[int]:
         answer = [sum(u > v for u, v in edges)] * n

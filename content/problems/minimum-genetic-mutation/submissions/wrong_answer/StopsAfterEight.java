@@ -4,7 +4,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-// Wrong: assumes that eight letters need at most eight mutations.
+// Wrong: assumes eight letters need at most eight mutations.
 class Solution {
     int minMutation(String startGene, String endGene, String[] bank) {
         Set<String> unvisited = new HashSet<>(Arrays.asList(bank));

@@ -1,4 +1,4 @@
-# Wrong: assumes that n is in the array, although it can be the missing number.
+# Wrong: assumes n is in the array, although it can be the missing number.
 class Solution:
     def missing_number(self, nums: list[int]) -> int:
         n = max(nums)

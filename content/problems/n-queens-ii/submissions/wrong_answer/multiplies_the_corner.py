@@ -1,4 +1,4 @@
-# Wrong: assumes that every column of the first row leads to the same count.
+# Wrong: assumes every column of the first row leads to the same count.
 class Solution:
     def total_n_queens(self, n: int) -> int:
         def count(columns: int, left: int, right: int) -> int:

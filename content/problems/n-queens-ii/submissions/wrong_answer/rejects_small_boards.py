@@ -1,4 +1,4 @@
-# Wrong: assumes that no board smaller than 4 × 4 works, but 1 × 1 does.
+# Wrong: assumes no board smaller than 4 × 4 works, but 1 × 1 does.
 class Solution:
     def total_n_queens(self, n: int) -> int:
         def count(columns: int, left: int, right: int) -> int:

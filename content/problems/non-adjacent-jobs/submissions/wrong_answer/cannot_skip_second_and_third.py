@@ -1,4 +1,4 @@
-# Wrong: never robs the first house and then skips the next two.
+# Wrong: misses the plans that rob the first house and skip both of the next two.
 class Solution:
     def rob(self, nums: list[int]) -> int:
         if len(nums) == 1:

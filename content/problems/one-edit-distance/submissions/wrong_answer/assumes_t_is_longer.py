@@ -1,4 +1,4 @@
-# Wrong: assumes that `t` is at least as long as `s`.
+# Wrong: assumes `t` is at least as long as `s`.
 class Solution:
     def is_one_edit_distance(self, s: str, t: str) -> bool:
         s_end, t_end = len(s), len(t)

@@ -1,4 +1,4 @@
-# Wrong: assumes that prerequisites have lower numbers.
+# Wrong: assumes prerequisites have lower numbers.
 class Solution:
     def minimum_time(self, n: int, relations: list[list[int]], time: list[int]) -> int:
         dependents = [[] for _ in range(n)]

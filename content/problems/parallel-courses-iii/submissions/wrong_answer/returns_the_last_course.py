@@ -1,4 +1,4 @@
-# Wrong: assumes that the last course in topological order ends last.
+# Wrong: assumes the last course in topological order ends last.
 class Solution:
     def minimum_time(self, n: int, relations: list[list[int]], time: list[int]) -> int:
         dependents = [[] for _ in range(n)]

@@ -1,4 +1,4 @@
-# Wrong: assumes that the other groups exist if one does.
+# Wrong: assumes the other groups exist if one does.
 class Solution:
     def can_partition_k_subsets(self, nums: list[int], k: int) -> bool:
         target, remainder = divmod(sum(nums), k)

@@ -1,7 +1,7 @@
 import java.util.ArrayList;
 import java.util.List;
 
-// Wrong: assumes that strings with the same 32-bit hash are equal.
+// Wrong: assumes strings with the same 32-bit hash are equal.
 class Solution {
     int[] occurrences(String text, String pattern) {
         int size = pattern.length();

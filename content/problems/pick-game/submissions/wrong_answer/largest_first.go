@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: assumes that both players always pick the largest remaining number.
+// Wrong: assumes both players always pick the largest remaining number.
 func canIWin(maxChoosableInteger int, desiredTotal int) bool {
 	first := true
 	for pick := maxChoosableInteger; pick > 0; pick-- {

@@ -1,4 +1,4 @@
-// Wrong: assumes that an exponent of -2³¹ gives 0 unless `x` is 1 or -1.
+// Wrong: assumes an exponent of -2³¹ gives 0 unless `x` is 1 or -1.
 class Solution {
     double myPow(double x, int n) {
         if (n == Integer.MIN_VALUE) {

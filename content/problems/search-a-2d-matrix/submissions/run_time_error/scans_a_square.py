@@ -1,4 +1,4 @@
-# Wrong: assumes that the matrix has as many columns as rows.
+# Wrong: assumes the matrix has as many columns as rows.
 class Solution:
     def search_matrix(self, matrix: list[list[int]], target: int) -> bool:
         size = len(matrix)

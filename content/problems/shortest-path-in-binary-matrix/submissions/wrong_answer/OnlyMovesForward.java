@@ -1,6 +1,6 @@
 import java.util.Arrays;
 
-// Wrong: assumes that a path never goes up or left.
+// Wrong: assumes a path never goes up or left.
 class Solution {
     int shortestPathBinaryMatrix(int[][] grid) {
         int n = grid.length;

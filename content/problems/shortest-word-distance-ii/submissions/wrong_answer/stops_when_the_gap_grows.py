@@ -1,4 +1,4 @@
-# Wrong: assumes that the distance never shrinks again once it grows.
+# Wrong: assumes the distance never shrinks again once it grows.
 class WordDistance:
     def __init__(self, words_dict: list[str]) -> None:
         self._indices: dict[str, list[int]] = {}

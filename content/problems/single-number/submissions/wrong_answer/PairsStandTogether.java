@@ -1,4 +1,4 @@
-// Wrong: assumes that the two copies of each value are adjacent.
+// Wrong: assumes the two copies of each value are adjacent.
 class Solution {
     int singleNumber(int[] nums) {
         for (int i = 0; i + 1 < nums.length; i += 2) {

@@ -2,7 +2,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-// Wrong: assumes that both regions have the same depth.
+// Wrong: assumes both regions have the same depth.
 class Solution {
     String findSmallestRegion(List<List<String>> regions, String region1, String region2) {
         Map<String, String> parent = new HashMap<>();

@@ -1,4 +1,4 @@
-# Wrong: assumes that outer regions are listed before inner ones.
+# Wrong: assumes outer regions are listed before inner ones.
 class Solution:
     def find_smallest_region(self, regions: list[list[str]], region1: str, region2: str) -> str:
         for row in reversed(regions):

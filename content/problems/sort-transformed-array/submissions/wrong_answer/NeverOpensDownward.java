@@ -1,6 +1,6 @@
 import java.util.Arrays;
 
-// Wrong: assumes that the largest results come from the ends of `nums`, even when `a` is negative.
+// Wrong: assumes the largest results come from the ends of `nums`, even when `a` is negative.
 class Solution {
     int[] sortTransformedArray(int[] nums, int a, int b, int c) {
         int n = nums.length;

@@ -1,7 +1,7 @@
 import java.util.ArrayList;
 import java.util.List;
 
-// Wrong: assumes that the matrix is square.
+// Wrong: assumes the matrix is square.
 class Solution {
     List<Integer> spiralOrder(int[][] matrix) {
         List<Integer> order = new ArrayList<>();

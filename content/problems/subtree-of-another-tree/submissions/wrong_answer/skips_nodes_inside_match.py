@@ -1,5 +1,5 @@
-# Wrong: mixes searching with comparing, so it skips nodes within a match and never restarts after a
-# failed one.
+# Wrong: mixes up searching and comparing: it skips nodes in the middle of a match, and doesn't
+# start over when a match fails.
 class Solution:
     def is_subtree(self, root: TreeNode, sub_root: TreeNode) -> bool:
         def same(a: TreeNode | None, b: TreeNode | None) -> bool:

@@ -1,4 +1,4 @@
-// Wrong: assumes that only one task type has the highest count.
+// Wrong: assumes only one task type has the highest count.
 class Solution {
     int leastInterval(String tasks, int n) {
         int[] counts = new int[26];

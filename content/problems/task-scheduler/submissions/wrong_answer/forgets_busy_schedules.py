@@ -1,7 +1,7 @@
 from collections import Counter
 
 
-# Wrong: assumes that all other tasks fit into the cooldowns of the most frequent type.
+# Wrong: assumes all other tasks fit into the cooldowns of the most frequent type.
 class Solution:
     def least_interval(self, tasks: str, n: int) -> int:
         counts = list(Counter(tasks).values())

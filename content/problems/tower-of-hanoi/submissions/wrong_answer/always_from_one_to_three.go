@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: assumes that stack 2 is the spare, even when it's `source` or `target`.
+// Wrong: assumes stack 2 is the spare, even when it's `source` or `target`.
 func towerMoves(crates int, source int, target int) [][]int {
 	return move(crates, source, target, 2)
 }

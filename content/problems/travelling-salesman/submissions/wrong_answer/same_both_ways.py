@@ -1,7 +1,7 @@
 from itertools import permutations
 
 
-# Wrong: assumes that travel times are the same in both directions.
+# Wrong: assumes travel times are the same in both directions.
 class Solution:
     def shortest_tour(self, dist: list[list[int]]) -> int:
         n = len(dist)

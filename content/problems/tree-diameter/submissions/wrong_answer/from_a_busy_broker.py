@@ -1,4 +1,4 @@
-# Wrong: assumes that the node with the most neighbors is the midpoint of the longest path.
+# Wrong: assumes the node with the most neighbors is the midpoint of the longest path.
 class Solution:
     def tree_diameter(self, edges: list[list[int]]) -> int:
         neighbours: list[list[int]] = [[] for _ in range(len(edges) + 1)]

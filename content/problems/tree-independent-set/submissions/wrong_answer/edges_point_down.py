@@ -1,4 +1,4 @@
-# Wrong: assumes that every edge lists the parent first, with switch 0 as the root.
+# Wrong: assumes every edge lists the parent first, with switch 0 as the root.
 class Solution:
     def heaviest_set(self, edges: list[list[int]], weights: list[int]) -> int:
         children: list[list[int]] = [[] for _ in weights]

@@ -1,4 +1,4 @@
-# Wrong: assumes that depth-first search reaches a column's rows from top to bottom.
+# Wrong: assumes depth-first search reaches a column's rows from top to bottom.
 class Solution:
     def vertical_traversal(self, root: TreeNode | None) -> list[list[int]]:
         columns, stack = {}, [(root, 0, 0)]

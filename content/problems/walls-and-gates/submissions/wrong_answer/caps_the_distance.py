@@ -1,4 +1,4 @@
-# Wrong: assumes that no room is more than 10,000 steps from a gate.
+# Wrong: assumes no room is more than 10,000 steps from a gate.
 from collections import deque
 
 

@@ -1,4 +1,4 @@
-# Wrong: assumes that a string that fits in one cycle doesn't change.
+# Wrong: assumes a string that fits in one cycle doesn't change.
 class Solution:
     def convert(self, s: str, num_rows: int) -> str:
         rows = [[] for _ in range(num_rows)]
