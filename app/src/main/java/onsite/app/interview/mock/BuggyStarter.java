@@ -30,7 +30,8 @@ final class BuggyStarter {
         return all.stream()
                 .filter(each -> each.expected() == Verdict.WRONG_ANSWER)
                 .map(BuggyStarter::code)
-                .min(Comparator.comparingLong(lines -> missing(lines, reference) + missing(reference, lines)))
+                .min(Comparator.comparingLong((List<String> lines) -> missing(reference, lines))
+                        .thenComparingLong(lines -> missing(lines, reference)))
                 .map(lines -> String.join("\n", lines) + "\n");
     }
 
