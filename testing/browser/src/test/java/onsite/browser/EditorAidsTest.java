@@ -229,7 +229,7 @@ final class EditorAidsTest {
     void settingsAreChosenByKeyboardAndRemembered(Look look, Stage stage) {
         try (Visit visit = stage.visit(look)) {
             String source = "def f(x):\n    if x:\n        return '''\n    kept'''";
-            Page page = visit.openProblem(look == Look.WIDE ? "lru-cache" : "trie")
+            Page page = visit.openProblem(look == Look.WIDE ? "kth-largest" : "trie")
                     .write("Python", source)
                     .page();
             Keyboard keys = page.keyboard();
