@@ -51,7 +51,8 @@ function heights({ value, options }, { peers, room, marksAt }) {
 /** The shapes that the debugger also recognizes in a running program. @type {Record<string, Draw>} */
 const RECORDED_SHAPES = { tree, list, grid, "random-list": randomList, "joined-lists": joinedLists };
 /** @type {Record<string, Draw>} */
-const SHAPES = { ...RECORDED_SHAPES, cells, parents, intervals, heights, edges: edgeList, "adjacency-list": adjacencyList, "adjacency-matrix": adjacencyMatrix };
+const SHAPES =
+  { ...RECORDED_SHAPES, cells, parents, intervals, heights, edges: edgeList, "adjacency-list": adjacencyList, "adjacency-matrix": adjacencyMatrix };
 
 /** @type {(figure: Figure) => Figure[]} */
 function partsOf(figure) {

@@ -25,7 +25,8 @@ const turn = (a, b, c) => (b.x - a.x) * (c.y - a.y) - (b.y - a.y) * (c.x - a.x);
 /** @type {(a: Point, b: Point, c: Point, d: Point) => boolean} */
 const cross = (a, b, c, d) => turn(a, b, c) * turn(a, b, d) < 0 && turn(c, d, a) * turn(c, d, b) < 0;
 /** @type {(points: Point[], link: Link) => boolean} */
-const hitsNode = (points, { from, to, clearance }) => points.some((point, i) => i !== from && i !== to && distanceToSegment(point, points[from], points[to]) < clearance);
+const hitsNode = (points, { from, to, clearance }) =>
+  points.some((point, i) => i !== from && i !== to && distanceToSegment(point, points[from], points[to]) < clearance);
 
 /** @type {(points: Point[], links: Link[], pitch: Point) => number} */
 function costOf(points, links, pitch) {

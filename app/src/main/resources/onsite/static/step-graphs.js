@@ -102,7 +102,8 @@ function placeLabels(nodes, points, traces, half) {
   }
   nodes.forEach((node, i) => {
     const text = tagOf(node);
-    const places = DIRECTIONS.map((angle) => ({ x: points[i].x + Math.cos(angle) * (half + halfWidth(text) + 8), y: points[i].y + Math.sin(angle) * (RADIUS + 12) }));
+    const places =
+      DIRECTIONS.map((angle) => ({ x: points[i].x + Math.cos(angle) * (half + halfWidth(text) + 8), y: points[i].y + Math.sin(angle) * (RADIUS + 12) }));
     const outlines = points.toSpliced(i, 1).flatMap((point) => DIRECTIONS.map((angle) => moved(point, angle, half)));
     if (text) place(text, node.marks.length ? "pointer" : "note", places, [...traces.values(), outlines].flat(), 20);
   });
@@ -148,7 +149,8 @@ export function drawGraph(graph, room) {
 
   /** @type {(middle: Point, dx: number, dy: number) => Point[]} */
   const corners = ({ x, y }, dx, dy) => [{ x: x - dx, y: y - dy }, { x: x + dx, y: y + dy }];
-  const extent = [...traces.values(), ...points.map((point) => corners(point, half, RADIUS)), ...labels.map((label) => corners(label, halfWidth(label.text) + 4, 8))].flat();
+  const extent =
+    [...traces.values(), ...points.map((point) => corners(point, half, RADIUS)), ...labels.map((label) => corners(label, halfWidth(label.text) + 4, 8))].flat();
   const [xs, ys] = [extent.map(({ x }) => x), extent.map(({ y }) => y)];
   const [left, top] = [Math.min(...xs) - 4, Math.min(...ys) - 4];
   const whole = svg("g", { transform: `translate(${-left} ${-top})` }, ...lines, ...shapes, ...texts);

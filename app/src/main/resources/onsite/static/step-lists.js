@@ -113,10 +113,12 @@ export function drawLists(scene, room, headroom = 2) {
   );
   const spoken = chains.map((chain) => {
     const target = next(chain[chain.length - 1]);
-    const said = chain.map((node, i) => [spokenNode(scene, node), ...notesOf(node, chain[i - 1]).map((note) => `with ${note.name} to ${label(note.target)}`)].join(" "));
+    const said =
+      chain.map((node, i) => [spokenNode(scene, node), ...notesOf(node, chain[i - 1]).map((note) => `with ${note.name} to ${label(note.target)}`)].join(" "));
     if (!target) return said.join(", ");
     const index = Math.max(...chains.map((each) => each.indexOf(target)));
-    const ending = chain.includes(target) ? `back to ${label(target)} (index ${index})` : `joins another list at ${label(target)} (index ${index} of that list)`;
+    const ending =
+      chain.includes(target) ? `back to ${label(target)} (index ${index})` : `joins another list at ${label(target)} (index ${index} of that list)`;
     return `${said.join(", ")}, then ${ending}`;
   });
   const hasCycle = chains.some((chain) => chain.some((node) => node === next(chain[chain.length - 1])));

@@ -85,8 +85,10 @@ export function drawTrees(scene, room, margin = MARGIN) {
     return parent ? `${pathTo(parent)} ${side}` : "root";
   }
   /** Tells equal values apart. @type {(node: HeapObject) => string} */
-  const identify = (node) => (trees.nodes.some((other) => other !== node && label(other) === label(node)) ? `the ${label(node)} at ${pathTo(node)}` : label(node));
-  const spoken = [...places].map(([node, { parent, side }]) => `${spokenNode(scene, node)} is ${parent ? `the ${side} child of ${identify(parent)}` : "the root"}`);
+  const identify = (node) =>
+    (trees.nodes.some((other) => other !== node && label(other) === label(node)) ? `the ${label(node)} at ${pathTo(node)}` : label(node));
+  const spoken =
+    [...places].map(([node, { parent, side }]) => `${spokenNode(scene, node)} is ${parent ? `the ${side} child of ${identify(parent)}` : "the root"}`);
   const children = trees.nodes.flatMap((node) => SIDES.flatMap((side) => trees.follow(node, side) ?? []));
   const isTangled = children.length > [...places.values()].filter(({ parent }) => parent).length;
   const height = 2 * RADIUS + 36 + LEVEL * Math.max(...[...places.values()].map(({ depth }) => depth));

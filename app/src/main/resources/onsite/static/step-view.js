@@ -125,7 +125,8 @@ export function makeStepView(host, { recording, steps, source, language, isOwn }
       html("p", { class: "hint-line keys" }, "Step with the arrow keys, or click a line number to jump to its next step."),
     );
     keepingScroll(host, () => patchChildren(host, content));
-    const answers = isLast && typeof recording.answer === "string" ? `Expected ${String(recording.expected).slice(0, 200)}. ${answerName}: ${recording.answer.slice(0, 200)}` : "";
+    const answers =
+      isLast && typeof recording.answer === "string" ? `Expected ${String(recording.expected).slice(0, 200)}. ${answerName}: ${recording.answer.slice(0, 200)}` : "";
     return [`${place}: ${spoken(first)}`, ...others.map(spoken), cut, answers].filter(Boolean).join(". ");
   };
 }

@@ -11,7 +11,10 @@
 @if(solutions.best())
 @template.platform.editorial.solutions(solutions = solutions, language = language, hasDebugger = hasDebugger)
 @else
-<details class="more"><summary>Show the code</summary>@template.platform.editorial.solutions(solutions = solutions, language = language, hasDebugger = hasDebugger)</details>
+<details class="more">
+  <summary>Show the code</summary>
+  @template.platform.editorial.solutions(solutions = solutions, language = language, hasDebugger = hasDebugger)
+</details>
 @endif
 @endif
 @endfor

@@ -14,7 +14,8 @@
   <div>
     <div class="code-actions">
       @if(hasDebugger && LanguageRegistry.of(Language.of(solution.language()).orElseThrow()).hasRecorder())
-      <button type="button" class="small" data-step-solution="${id}" data-language="${solution.language()}" data-label="${solution.label()}">${Icons.of("arrow-right")}Step through</button>
+      <button type="button" class="small" data-step-solution="${id}" data-language="${solution.language()}"
+          data-label="${solution.label()}">${Icons.of("arrow-right")}Step through</button>
       @endif
       <button type="button" class="small plain" data-copy="${id}">${Icons.of("copy")}<span class="words">Copy</span></button>
     </div>
