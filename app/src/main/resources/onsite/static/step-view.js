@@ -126,7 +126,9 @@ export function makeStepView(host, { recording, steps, source, language, isOwn }
     );
     keepingScroll(host, () => patchChildren(host, content));
     const answers =
-      isLast && typeof recording.answer === "string" ? `Expected ${String(recording.expected).slice(0, 200)}. ${answerName}: ${recording.answer.slice(0, 200)}` : "";
+      isLast && typeof recording.answer === "string"
+        ? `Expected ${String(recording.expected).slice(0, 200)}. ${answerName}: ${recording.answer.slice(0, 200)}`
+        : "";
     return [`${place}: ${spoken(first)}`, ...others.map(spoken), cut, answers].filter(Boolean).join(". ");
   };
 }

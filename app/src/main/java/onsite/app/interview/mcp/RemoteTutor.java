@@ -14,7 +14,7 @@ record RemoteTutor(LocalServer server) {
         String text = server.post(TutorRoutes.FOR_APPS + id(exercise.strip()), Map.of("text", question, "turn", turn))
                 .body();
         String instruction = turn.isBlank()
-                ? "Don't answer the candidate yet. Call tutor again with the same words, and your reply as turn."
+                ? "Don't answer the candidate yet. Call tutor again with the same question, and your reply as turn."
                 : "Show this to the candidate word for word, with its labels, and add nothing:";
         return instruction + "\n\n" + text;
     }

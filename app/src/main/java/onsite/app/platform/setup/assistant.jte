@@ -1,6 +1,7 @@
 @param onsite.app.platform.setup.McpSnippets snippets
 <div class="inside stack">
-  <p>Connect the assistant that you already use, and ask it to interview you with Onsite. It gets the questions, everything you say and submit in its rounds, and your results.
+  <p>Connect the assistant that you already use, and ask it to interview you with Onsite.
+    It gets the questions, everything you say and submit in its rounds, and your results.
     As your tutor, it also gets your code for the exercise that it asks about. Onsite has to be running.</p>
   @if(!snippets.note().isEmpty())<p class="hint-line">${snippets.note()}</p>@endif
   !{var all = snippets.all();}
