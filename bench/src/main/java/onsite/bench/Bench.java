@@ -120,6 +120,7 @@ public final class Bench {
         large.pages();
         large.kills(workload, end);
         System.out.println(MachineInfo.description() + "\n\n" + table.text());
+        System.out.println("\n" + large.growth());
     }
 
     /// Replaces what `bench/run` wrote into the document before.

@@ -27,6 +27,12 @@ final class GeneratedJournal {
     static final int REVIEWS = 55_000;
     static final int OWN_EXERCISES = 2_000;
     static final int APPLICATIONS = 500;
+    static final int REVIEWS_A_CARD = 4;
+    private static final int CARDS_A_DECK = 200;
+    private static final List<String> WORDS =
+            List.of(("heap stack queue trie graph cache index lock thread socket shard replica quorum lease log "
+                            + "buffer cursor proxy router token hash filter stream batch snapshot clock counter pool timer ledger")
+                    .split(" "));
 
     private static final long SPAN_MILLIS = Duration.ofDays(730).toMillis();
     private static final Pattern CARD = Pattern.compile("(?m)^  - id: ([a-z0-9-]+)$");
@@ -49,6 +55,57 @@ final class GeneratedJournal {
         review(content.resolve("cards"));
         addOwnExercises();
         apply();
+        plan();
+    }
+
+    /// Only imported cards with their reviews, problems from an imported history, and a plan.
+    GeneratedJournal(int cards, int problems) {
+        this.judgements = Map.of();
+        importCards(cards);
+        importProblems(problems);
+        plan();
+    }
+
+    static String cardId(int number) {
+        return "imported-" + number;
+    }
+
+    /// Four fifths have [#REVIEWS_A_CARD] reviews, and a part of those is due.
+    private void importCards(int count) {
+        for (int i = 0; i < count; i++) {
+            String body = JSON.createObjectNode()
+                    .put("question", "How does a **%s** help with `%s` in case %d?".formatted(word(), word(), i))
+                    .put("answer", "It replaces the %s with a %s.".formatted(word(), word()))
+                    .put("deck", "Deck " + (1 + i / CARDS_A_DECK))
+                    .toString();
+            entries.add(new Entry("own-card", cardId(i), body, end - SPAN_MILLIS + i));
+            if (i < count * 4 / 5) {
+                reviewImported("card:" + cardId(i));
+            }
+        }
+    }
+
+    private void reviewImported(String card) {
+        long last = end - random.nextLong(Duration.ofDays(60).toMillis());
+        for (int left = REVIEWS_A_CARD - 1; left >= 0; left--) {
+            long at = last - Duration.ofDays(left * 100L).toMillis();
+            done(card + "@" + at, card, random.nextInt(20) == 0 ? "again" : "good", "", at);
+        }
+    }
+
+    private void importProblems(int count) {
+        for (int i = 0; i < count; i++) {
+            long at = at(i, count);
+            String exercise = addOwnExercise(i, at);
+            done(exercise + "#imported", exercise, "hard", "You solved this on another site.", at);
+        }
+    }
+
+    private String word() {
+        return WORDS.get(random.nextInt(WORDS.size()));
+    }
+
+    private void plan() {
         LocalDate today = LocalDate.now(ZoneId.systemDefault());
         String target = """
                 {"company":"meta","level":"senior","date":"%s","minutesADay":120,"daysOff":[],\
@@ -120,16 +177,22 @@ final class GeneratedJournal {
     private void addOwnExercises() {
         for (int i = 0; i < OWN_EXERCISES; i++) {
             long at = at(i, OWN_EXERCISES);
-            String id = id(at);
-            String body = """
+            String exercise = addOwnExercise(i, at);
+            if (i % 2 == 0) {
+                done(exercise + "@" + (at + 1), exercise, "good", "", at + 1);
+            }
+        }
+    }
+
+    /// @return its exercise id
+    private String addOwnExercise(int i, long at) {
+        String id = id(at);
+        String body = """
                     {"id":"%s","name":"Exercise %d","link":"https://example.com/%d","topic":"%s",\
                     "difficulty":"medium","minutes":30,"at":%d}\
                     """.formatted(id, i, i, i % 3 == 0 ? "arrays" : "heaps", at);
-            entries.add(new Entry("own-exercise", id, body, at));
-            if (i % 2 == 0) {
-                done("own:" + id + "@" + (at + 1), "own:" + id, "good", "", at + 1);
-            }
-        }
+        entries.add(new Entry("own-exercise", id, body, at));
+        return "own:" + id;
     }
 
     private void apply() {

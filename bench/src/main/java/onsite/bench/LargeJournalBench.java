@@ -109,9 +109,28 @@ record LargeJournalBench(Path root, Path home, GeneratedJournal data, TargetComp
     }
 
     void fill() throws IOException, InterruptedException, SQLException {
+        fill(data);
+    }
+
+    private void fill(GeneratedJournal journal) throws IOException, InterruptedException, SQLException {
         empty();
         OnsiteServer.command(root, home, "export", "-").waitFor();
-        data.fill(database());
+        journal.fill(database());
+    }
+
+    /// Replaces the database, and returns the table of [PageGrowthBench].
+    String growth() throws IOException, InterruptedException, SQLException {
+        return PageGrowthBench.table(measureGrowth(1), measureGrowth(10));
+    }
+
+    private PageGrowthBench measureGrowth(int factor) throws IOException, InterruptedException, SQLException {
+        fill(new GeneratedJournal(PageGrowthBench.CARDS * factor, PageGrowthBench.PROBLEMS * factor));
+        try (OnsiteServer onsite = OnsiteServer.start(root, home)) {
+            var bench = new PageGrowthBench(onsite);
+            bench.run(within(60));
+            onsite.killAll();
+            return bench;
+        }
     }
 
     void pages() throws IOException, InterruptedException, ExecutionException {
