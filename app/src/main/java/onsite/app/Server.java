@@ -91,6 +91,7 @@ record Server(Deployment deployment, Store store, WebServer web, List<Runnable> 
         Store store = awaited(opening);
         registry.more().counter("onsite.store.queries", List.of(), store, Store::queries);
         registry.more().counter("onsite.store.writing.seconds", List.of(), store, Store::writingSeconds);
+        registry.more().counter("onsite.store.waiting.seconds", List.of(), store, Store::waitingSeconds);
         SharedProgramRunner shared = deployment.programRunner();
         Deployment.Judging judging = deployment.judging(
                 store, id -> context.grader(id, content.get(), shared), shared, new JudgingMetrics(registry));

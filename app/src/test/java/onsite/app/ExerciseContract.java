@@ -24,6 +24,7 @@ import onsite.app.platform.practice.ExerciseRegistry;
 import onsite.app.platform.practice.ExerciseStage;
 import onsite.app.platform.practice.ExercisesOfType;
 import onsite.app.platform.rounds.RoundPlan;
+import onsite.app.platform.store.GroupScope;
 import onsite.app.platform.store.MockEventLog;
 import onsite.app.platform.store.MockEventLog.Kind;
 import onsite.app.platform.store.PersonId;
@@ -252,7 +253,7 @@ abstract class ExerciseContract {
         SubmissionId submission = SubmissionId.next(clock.instant(), random);
         Store store = server.store();
         // In one transaction, so that the server never finds it waiting for a judge.
-        store.inTransaction(() -> {
+        store.inTransaction(GroupScope.EVERYTHING, () -> {
             store.submissions().accept(PersonId.LOCAL, submission, code, new TestScope.All(), clock.instant());
             store.submissions().judged(submission, judgement, clock.instant());
         });

@@ -58,7 +58,7 @@ final class CliSubmissionSaver {
 
     private void save(Judgement judgement, Runnable addJudgement) {
         if (whyNot(judgement).isEmpty()) {
-            store.inTransaction(() -> {
+            store.inTransaction(PersonId.LOCAL, () -> {
                 if (!isStored) {
                     store.submissions().acceptHere(PersonId.LOCAL, id, request.submission(), new TestScope.All(), at);
                 }

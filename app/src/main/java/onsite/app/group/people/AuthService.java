@@ -3,6 +3,7 @@ package onsite.app.group.people;
 import java.time.Clock;
 import java.util.Optional;
 import onsite.app.platform.store.AuthToken;
+import onsite.app.platform.store.GroupScope;
 import onsite.app.platform.store.LoginRateLimiter;
 import onsite.app.platform.store.Member;
 import onsite.app.platform.store.PersonId;
@@ -13,7 +14,7 @@ import onsite.app.platform.web.HttpErrors;
 
 /// Authenticates members and manages their passwords. Each sign-in method returns the secret for the session cookie.
 ///
-/// Passwords are hashed outside of transactions, because those block every other writer.
+/// Passwords are hashed outside of transactions, because those block every other sign-in.
 final class AuthService {
     private final Store store;
     private final Clock clock;
@@ -32,7 +33,7 @@ final class AuthService {
         String name = form.value("name");
         String email = form.value("email");
         String hash = passwords.hash(password);
-        return store.callInTransaction(() -> {
+        return store.callInTransaction(GroupScope.ACCOUNTS, () -> {
             AuthToken own = invitations.open(invitation);
             if (store.members().withEmail(email).isPresent()) {
                 form.complain("email", "Somebody has already joined with this email.");
@@ -57,7 +58,7 @@ final class AuthService {
         Optional<PersonId> person = store.members().withEmail(email).map(Member::person);
         Optional<String> hash = person.flatMap(store.members()::password);
         boolean right = passwords.matches(password, hash);
-        return store.callInTransaction(() -> {
+        return store.callInTransaction(GroupScope.ACCOUNTS, () -> {
             if (!store.loginRateLimiter().allow(email, clock.instant())) {
                 throw HttpErrors.tooMany(
                         "Too many attempts",
@@ -77,7 +78,7 @@ final class AuthService {
     ///
     /// @throws HttpErrorException if there's neither an account nor an invitation
     String signIn(OidcProvider.Identity identity, Optional<String> invitation) {
-        return store.callInTransaction(() -> {
+        return store.callInTransaction(GroupScope.ACCOUNTS, () -> {
             Optional<Member> known = store.members().withOidcSubject(identity.issuer(), identity.subject());
             known.ifPresent(member -> invitation.ifPresent(secret -> invitations.enroll(secret, member)));
             return admit(known.orElseGet(() -> join(identity, invitation)).person());
@@ -112,7 +113,7 @@ final class AuthService {
     void changeEmail(Member member, Form form) {
         var _ = email(member);
         String email = form.value("email");
-        store.inTransaction(() -> {
+        store.inTransaction(GroupScope.ACCOUNTS, () -> {
             if (store.members()
                     .withEmail(email)
                     .filter(other -> !other.person().equals(member.person()))
@@ -129,7 +130,7 @@ final class AuthService {
     /// @return its secret
     String offerReset(Member member) {
         var _ = email(member);
-        return store.callInTransaction(() -> {
+        return store.callInTransaction(GroupScope.ACCOUNTS, () -> {
             store.authTokens().withdrawAll(member.person(), AuthToken.Kind.RESET);
             return store.authTokens().issue(AuthToken.Kind.RESET, member.person(), "", clock.instant());
         });
@@ -146,7 +147,7 @@ final class AuthService {
 
     private String replace(AuthToken.Kind kind, String proof, String password) {
         String hash = passwords.hash(password);
-        return store.callInTransaction(() -> {
+        return store.callInTransaction(GroupScope.ACCOUNTS, () -> {
             Member member = holder(kind, proof);
             store.members().setPassword(member.person(), email(member), hash);
             store.loginRateLimiter().forget(email(member));
@@ -183,7 +184,7 @@ final class AuthService {
 
     /// Also revokes API tokens: an intruder may have created one.
     void signOutEverywhere(PersonId person) {
-        store.inTransaction(() -> {
+        store.inTransaction(GroupScope.ACCOUNTS, () -> {
             store.authTokens().withdrawAll(person, AuthToken.Kind.BROWSER);
             store.authTokens().withdrawAll(person, AuthToken.Kind.TOKEN);
             store.authTokens().withdrawAll(person, AuthToken.Kind.RESET);

@@ -12,6 +12,7 @@ import onsite.app.platform.context.AppContext;
 import onsite.app.platform.store.AuthToken;
 import onsite.app.platform.store.Classroom;
 import onsite.app.platform.store.ClassroomStore;
+import onsite.app.platform.store.GroupScope;
 import onsite.app.platform.store.Member;
 import onsite.app.platform.store.Role;
 import onsite.app.platform.web.Form;
@@ -149,7 +150,7 @@ public final class ClassroomPages implements Routes {
 
     private void enroll(Context context, boolean enrolled) {
         List<String> chosen = context.formParams("person");
-        app.store().inTransaction(() -> {
+        app.store().inTransaction(GroupScope.ACCOUNTS, () -> {
             long n = classroom(context).n();
             for (Member student : students()) {
                 if (!chosen.contains(String.valueOf(student.person().n()))) {
@@ -170,9 +171,11 @@ public final class ClassroomPages implements Routes {
         Classroom classroom = classroom(context);
         String chosen = FormParams.field(context, "invitation");
         app.store()
-                .inTransaction(() -> invitations.to(classroom).stream()
-                        .filter(each -> chosen.equals("all") || chosen.equals(String.valueOf(each.n())))
-                        .forEach(app.store().authTokens()::withdraw));
+                .inTransaction(
+                        GroupScope.ACCOUNTS,
+                        () -> invitations.to(classroom).stream()
+                                .filter(each -> chosen.equals("all") || chosen.equals(String.valueOf(each.n())))
+                                .forEach(app.store().authTokens()::withdraw));
         back(context, classroom.n());
     }
 
@@ -182,7 +185,10 @@ public final class ClassroomPages implements Routes {
         if (form.hasComplaints()) {
             show(context, form, RosterResult.NONE);
         } else {
-            show(context, form(context, ""), app.store().callInTransaction(() -> add(context, people)));
+            show(
+                    context,
+                    form(context, ""),
+                    app.store().callInTransaction(GroupScope.ACCOUNTS, () -> add(context, people)));
         }
     }
 

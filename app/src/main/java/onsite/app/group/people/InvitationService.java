@@ -7,6 +7,7 @@ import java.util.function.Predicate;
 import onsite.app.platform.store.AuthToken;
 import onsite.app.platform.store.Classroom;
 import onsite.app.platform.store.ClassroomStore;
+import onsite.app.platform.store.GroupScope;
 import onsite.app.platform.store.Member;
 import onsite.app.platform.store.Role;
 import onsite.app.platform.store.Store;
@@ -100,12 +101,15 @@ public record InvitationService(Store store, Clock clock) {
 
     /// Consumes an invitation to a class for a student who has an account already. Leaves any other invitation unused.
     void enroll(String secret, Member member) {
-        store.inTransaction(() -> find(secret)
-                .filter(invitation -> enrolls(invitation, member))
-                .ifPresent(invitation -> {
-                    store.authTokens().withdraw(invitation);
-                    new ClassroomStore(store).enroll(invitation.classroom().orElseThrow(), member.person());
-                }));
+        store.inTransaction(
+                GroupScope.ACCOUNTS,
+                () -> find(secret)
+                        .filter(invitation -> enrolls(invitation, member))
+                        .ifPresent(invitation -> {
+                            store.authTokens().withdraw(invitation);
+                            new ClassroomStore(store)
+                                    .enroll(invitation.classroom().orElseThrow(), member.person());
+                        }));
     }
 
     /// A teacher who tries a student's link doesn't use it up.

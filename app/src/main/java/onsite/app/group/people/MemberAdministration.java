@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import onsite.app.platform.store.AuthToken;
+import onsite.app.platform.store.GroupScope;
 import onsite.app.platform.store.Member;
 import onsite.app.platform.store.Role;
 import onsite.app.platform.store.Store;
@@ -19,7 +20,7 @@ record MemberAdministration(Store store) {
         if (name.equals(member.name())) {
             return;
         }
-        store.inTransaction(() -> {
+        store.inTransaction(GroupScope.ACCOUNTS, () -> {
             List<Member> others = store.members().all().stream()
                     .filter(other -> !other.person().equals(member.person()))
                     .toList();
@@ -32,7 +33,7 @@ record MemberAdministration(Store store) {
     }
 
     void setRole(Member member, Role role) {
-        store.inTransaction(() -> {
+        store.inTransaction(GroupScope.ACCOUNTS, () -> {
             store.members().setRole(member.person(), role);
             if (!role.includes(member.role())) {
                 // Otherwise they could regain their old role through one of their invitations.
@@ -51,7 +52,7 @@ record MemberAdministration(Store store) {
             throw HttpErrors.unprocessable(
                     "Nothing was deleted", "To delete this account, type its name: " + member.name() + ".");
         }
-        store.inTransaction(() -> {
+        store.inTransaction(GroupScope.EVERYTHING, () -> {
             store.members().remove(member.person());
             withdrawResetLinks(member);
             requireAdministrator(member);

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import onsite.app.platform.context.AppContext;
+import onsite.app.platform.store.GroupScope;
 import onsite.app.platform.store.Member;
 import onsite.app.platform.store.PersonId;
 import onsite.app.platform.store.Role;
@@ -79,8 +80,13 @@ public final class MemberPages implements Routes {
             return;
         }
         List<String> links = app.store()
-                .callInTransaction(() -> links(
-                        context, people, people.size() > 1, note -> invitations.send(Optional.of(sender), role, note)));
+                .callInTransaction(
+                        GroupScope.ACCOUNTS,
+                        () -> links(
+                                context,
+                                people,
+                                people.size() > 1,
+                                note -> invitations.send(Optional.of(sender), role, note)));
         list(context, new Form(Map.of()), links);
     }
 

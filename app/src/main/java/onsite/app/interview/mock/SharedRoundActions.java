@@ -107,7 +107,7 @@ record SharedRoundActions(
     /// Starts the round. Idempotent, even across servers.
     private void begin(RoundWithFriend before) {
         Optional<Problem> problem = briefs.of(before).problem();
-        rounds.app().store().inTransaction(() -> {
+        rounds.app().store().inTransaction(before.link().candidate(), () -> {
             RoundWithFriend shared = rounds.again(before);
             if (shared.events() > 0) {
                 return;
@@ -219,7 +219,7 @@ record SharedRoundActions(
 
     /// Ends the round, and copies the code or the diagram into the candidate's journal, which outlives the link.
     void end(RoundWithFriend before) {
-        rounds.app().store().inTransaction(() -> {
+        rounds.app().store().inTransaction(before.link().candidate(), () -> {
             RoundWithFriend shared = rounds.again(before);
             if (shared.phase(rounds.app().now()) != Phase.RUNNING) {
                 return;
@@ -250,7 +250,7 @@ record SharedRoundActions(
     private void grade(Context context, RoundWithFriend shared) {
         requireRoom(shared);
         MockEvent grades = MockFormFields.interviewerGrades(context, rounds.mocks(), shared.round());
-        rounds.app().store().inTransaction(() -> {
+        rounds.app().store().inTransaction(shared.link().candidate(), () -> {
             add(shared, grades);
             rounds.links().shareNotes(shared.id(), context.formParam("share") != null);
         });

@@ -132,7 +132,7 @@ public final class ApplicationStore {
     ///
     /// @param sent the email that the person sent, if that's the change
     public void add(SubmissionId id, Application after, Optional<EmailType> sent, Instant now) {
-        store.inTransaction(() -> {
+        store.inTransaction(person, () -> {
             Optional<StoredChange> last = changes.current(id.text() + "/").stream()
                     .map(JournalEntry::body)
                     .max(Comparator.comparing(StoredChange::at));

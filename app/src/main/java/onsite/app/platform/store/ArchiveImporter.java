@@ -114,7 +114,7 @@ final class ArchiveImporter {
         Runnable drafts = () -> count("drafts", to.drafts().copy(from.journal().drafts()));
         if (store.isShared()) {
             batch.write();
-            drafts.run(); // thousands of queries, which need no lock for writers there
+            drafts.run(); // thousands of queries, so each draft gets its own transaction
         } else {
             batch.add(0, (_, _) -> drafts.run());
             batch.write();

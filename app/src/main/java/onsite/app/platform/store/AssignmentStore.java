@@ -25,17 +25,20 @@ public final class AssignmentStore {
 
     /// Idempotent, so a form that is sent twice adds one assignment.
     public void add(String title, Task task, LocalDate due, Instant at, Optional<Long> classroom) {
-        store.write(handle -> handle.createUpdate("insert into assignments (title, kind, body, due, at, class)"
-                        + " select :title, :kind, :body, :due, :at, nullif(:class, 0) where not exists"
-                        + " (select 1 from assignments where withdrawn = 0"
-                        + " and title = :title and body = :body and due = :due and coalesce(class, 0) = :class)")
-                .bind("title", title)
-                .bind("kind", kind(task))
-                .bind("body", RecordJson.write(task))
-                .bind("due", due.toString())
-                .bind("at", at)
-                .bind("class", classroom.orElse(0L))
-                .execute());
+        store.write(
+                GroupScope.ACCOUNTS,
+                handle -> handle.createUpdate(
+                                "insert into assignments (title, kind, body, due, at, class)"
+                                        + " select :title, :kind, :body, :due, :at, nullif(:class, 0) where not exists"
+                                        + " (select 1 from assignments where withdrawn = 0"
+                                        + " and title = :title and body = :body and due = :due and coalesce(class, 0) = :class)")
+                        .bind("title", title)
+                        .bind("kind", kind(task))
+                        .bind("body", RecordJson.write(task))
+                        .bind("due", due.toString())
+                        .bind("at", at)
+                        .bind("class", classroom.orElse(0L))
+                        .execute());
     }
 
     private static String kind(Task task) {
@@ -81,11 +84,13 @@ public final class AssignmentStore {
     /// @param withdrawn false restores it
     /// @return whether there is such an assignment
     public boolean setWithdrawn(long n, boolean withdrawn) {
-        return store.update("update assignments set withdrawn = ? where n = ?", withdrawn ? 1 : 0, n) == 1;
+        return store.update(
+                        GroupScope.ACCOUNTS, "update assignments set withdrawn = ? where n = ?", withdrawn ? 1 : 0, n)
+                == 1;
     }
 
     public void setDue(long n, LocalDate due) {
-        store.update("update assignments set due = ? where n = ?", due.toString(), n);
+        store.update(GroupScope.ACCOUNTS, "update assignments set due = ? where n = ?", due.toString(), n);
     }
 
     /// Whether a person agreed to share their progress; empty if they haven't answered.
@@ -99,13 +104,13 @@ public final class AssignmentStore {
         String upsert = "insert into consents (person, shares, at) values (?, ?, ?)"
                 + " on conflict (person) do update set shares = excluded.shares, at = excluded.at,"
                 + " completion = consents.completion * excluded.shares";
-        store.update(upsert, person.n(), shares ? 1 : 0, at);
+        store.update(GroupScope.ACCOUNTS, upsert, person.n(), shares ? 1 : 0, at);
     }
 
     /// Lets teachers see by name what a person has finished. Does nothing unless the person shares their progress.
     public void setCompletionConsent(PersonId person, boolean shares, Instant at) {
         String update = "update consents set completion = ?, at = ? where person = ? and shares = 1";
-        store.update(update, shares ? 1 : 0, at, person.n());
+        store.update(GroupScope.ACCOUNTS, update, shares ? 1 : 0, at, person.n());
     }
 
     public boolean sharesCompletion(PersonId person) {

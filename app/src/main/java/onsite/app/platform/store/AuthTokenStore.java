@@ -35,7 +35,7 @@ public final class AuthTokenStore {
 
     /// @return the secret of an invitation that also enrolls the new member in a class
     public String invite(PersonId sender, Classroom classroom, String note, Instant now) {
-        return store.callInTransaction(() -> {
+        return store.callInTransaction(GroupScope.ACCOUNTS, () -> {
             String secret = invite(Optional.of(sender), Role.MEMBER, note, now);
             store.update("update tickets set class = ? where hash = ?", classroom.n(), hash(secret));
             return secret;
@@ -49,7 +49,7 @@ public final class AuthTokenStore {
         String insert =
                 "insert into tickets (hash, kind, person, role, note, at, expires) values (?, ?, ?, ?, ?, ?, ?)";
         Long owner = person.map(PersonId::n).orElse(null);
-        store.inTransaction(() -> {
+        store.inTransaction(GroupScope.ACCOUNTS, () -> {
             store.update("delete from tickets where expires <= ?", now);
             store.update(insert, hash(secret), kind.id(), owner, role.id(), note, now, now.plus(kind.life()));
         });
@@ -94,16 +94,16 @@ public final class AuthTokenStore {
 
     /// @return false if it was already gone
     public boolean withdraw(AuthToken ticket) {
-        return store.update("delete from tickets where n = ?", ticket.n()) > 0;
+        return store.update(GroupScope.ACCOUNTS, "delete from tickets where n = ?", ticket.n()) > 0;
     }
 
     public void withdrawAll(PersonId person, AuthToken.Kind kind) {
-        store.update("delete from tickets where person = ? and kind = ?", person.n(), kind.id());
+        store.update(GroupScope.ACCOUNTS, "delete from tickets where person = ? and kind = ?", person.n(), kind.id());
     }
 
     /// Revokes everyone's tokens of this kind.
     public void withdrawAll(AuthToken.Kind kind) {
-        store.update("delete from tickets where kind = ?", kind.id());
+        store.update(GroupScope.ACCOUNTS, "delete from tickets where kind = ?", kind.id());
     }
 
     static String hash(String secret) {

@@ -20,7 +20,7 @@ final class BatchWriter {
     /// Takes about a tenth of a second to write.
     static final int CHARACTERS_MAX = 4 << 20;
 
-    /// Each row is a round trip to PostgreSQL, and the whole group waits meanwhile.
+    /// Each row is a round trip to PostgreSQL, and the person's other writes wait meanwhile.
     private static final int SHARED_CHARACTERS_MAX = CHARACTERS_MAX / 8;
 
     /// The transaction size once another thread has had to wait: a few dozen rows.
@@ -54,7 +54,8 @@ final class BatchWriter {
         this.store = store;
         this.person = person;
         this.meanwhile = meanwhile;
-        this.seen = store.read(BatchWriter::newest);
+        // Without the lock, this person could have an uncommitted entry below somebody else's committed one.
+        this.seen = store.isShared() ? store.write(person, BatchWriter::newest) : store.read(BatchWriter::newest);
     }
 
     /// @param size the characters that it writes
@@ -81,7 +82,7 @@ final class BatchWriter {
     void write() {
         try {
             while (!pending.isEmpty()) {
-                Span span = store.write(this::writeSome);
+                Span span = store.write(person, this::writeSome);
                 remember(span);
                 seen = span.last();
                 begun = true;
@@ -119,13 +120,22 @@ final class BatchWriter {
                 Pending next = pending.remove();
                 next.change().accept(handle, statements);
                 written += next.characters();
-                crowded |= store.hasWaitingWriter();
+                crowded |= store.hasWaitingWriter(person);
             }
         }
         return new Span(before, newest(handle));
     }
 
-    static long newest(Handle handle) {
+    /// The number of the person's newest entry with this row's kind and id. Call it inside a change.
+    long numberOf(Handle handle, Row row) {
+        String query = "select max(n) from entries where person = ? and kind = ? and id = ?";
+        return handle.select(query, person.n(), row.kind(), row.id())
+                .mapTo(Long.class)
+                .one();
+    }
+
+    /// Anybody's newest entry. Under a person's lock, it separates that person's earlier entries from their later ones.
+    private static long newest(Handle handle) {
         return handle.createQuery("select coalesce(max(n), 0) from entries")
                 .mapTo(Long.class)
                 .one();

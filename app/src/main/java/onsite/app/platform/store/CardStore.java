@@ -172,6 +172,7 @@ public final class CardStore {
     /// Erases a picture. A tombstone would let the database and its exports grow without a limit.
     public void erasePicture(String name) {
         store.update(
+                journal.person(),
                 "delete from entries where person = ? and kind = ? and id = ?",
                 journal.person().n(),
                 JournalEntryKind.CARD_PICTURE.word(),

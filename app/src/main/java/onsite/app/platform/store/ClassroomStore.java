@@ -36,27 +36,31 @@ public final class ClassroomStore {
 
     /// @return its number
     public long add(String name) {
-        return store.callInTransaction(() -> {
+        return store.callInTransaction(GroupScope.ACCOUNTS, () -> {
             store.update("insert into classes (name) values (?)", name);
             return store.number("select max(n) from classes");
         });
     }
 
     public void setName(long n, String name) {
-        store.update("update classes set name = ? where n = ?", name, n);
+        store.update(GroupScope.ACCOUNTS, "update classes set name = ? where n = ?", name, n);
     }
 
     /// Also deletes its assignments and its unused invitations. Its members stay in the group.
     public void remove(long n) {
-        store.update("delete from classes where n = ?", n);
+        store.update(GroupScope.ACCOUNTS, "delete from classes where n = ?", n);
     }
 
     /// Idempotent.
     public void enroll(long n, PersonId person) {
-        store.update("insert into enrollments (class, person) values (?, ?) on conflict do nothing", n, person.n());
+        store.update(
+                GroupScope.ACCOUNTS,
+                "insert into enrollments (class, person) values (?, ?) on conflict do nothing",
+                n,
+                person.n());
     }
 
     public void unenroll(long n, PersonId person) {
-        store.update("delete from enrollments where class = ? and person = ?", n, person.n());
+        store.update(GroupScope.ACCOUNTS, "delete from enrollments where class = ? and person = ?", n, person.n());
     }
 }

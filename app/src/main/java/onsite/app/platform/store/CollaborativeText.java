@@ -29,7 +29,7 @@ public record CollaborativeText(Store store, SessionId round, String name) {
     /// @throws IllegalArgumentException with a sentence if it doesn't fit the text
     public boolean add(int n, Edit edit) {
         String changes = edit.change().json();
-        return store.callInTransaction(() -> {
+        return store.callInTransaction(new RoundInviteLinkStore(store).scopeOf(round), () -> {
             RowMapper<Last> mapper = (row, _) -> new Last(row.getInt(1), row.getInt(2), row.getLong(3));
             String newest = "select n, length, total" + OF + "order by n desc limit 1";
             Last last = store.list(newest, mapper, round.text(), name).stream()

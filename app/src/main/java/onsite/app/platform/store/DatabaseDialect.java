@@ -20,8 +20,10 @@ sealed interface DatabaseDialect permits SqliteBackend, PostgreSqlBackend {
     /// Runs queries on one consistent snapshot, without blocking writers.
     <T> T snapshot(Jdbi jdbi, Function<Handle, T> queries);
 
-    /// Blocks other processes' writes until the transaction ends.
-    void lock(Handle handle);
+    WriteLocks newWriteLocks();
+
+    /// Blocks the writes that conflict with this scope, in every process, until the transaction ends.
+    void lock(Handle handle, WriteScope scope);
 
     /// Whether another program kept the database locked for too long.
     boolean isBusy(Throwable failure);

@@ -43,7 +43,7 @@ public final class DraftStore {
     /// @param before other texts since the last save that belong among the earlier versions, oldest
     ///   first
     public Saved save(DraftKey editor, Text text, Origin origin, long base, List<Text> before, Instant at) {
-        return store.writeDrafts(person, handle -> {
+        return store.write(person, handle -> {
             before.forEach(each -> remember(handle, editor, new Earlier(each, at)));
             Optional<Draft> there = find(handle, editor);
             if (there.isEmpty()) {
@@ -253,7 +253,7 @@ public final class DraftStore {
     /// An imported draft replaces the local one only if it descends from it and is newer. Otherwise its text
     /// becomes an earlier version.
     private boolean copy(Draft draft, List<Earlier> before) {
-        return store.writeDrafts(person, to -> {
+        return store.write(person, to -> {
             DraftKey editor = draft.editor();
             Optional<Draft> found = find(to, editor);
             if (found.isEmpty()) {

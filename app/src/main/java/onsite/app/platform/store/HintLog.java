@@ -68,7 +68,7 @@ public final class HintLog {
 
     /// Records a step, unless it was already taken at or after `since`.
     public void record(Slug exercise, Step step, Instant since, Instant at) {
-        store.inTransaction(() -> {
+        store.inTransaction(steps.person(), () -> {
             if (steps(exercise, since).noneMatch(step::equals)) {
                 steps.append(exercise.text(), step, at);
             }
@@ -77,7 +77,7 @@ public final class HintLog {
 
     /// Adds to the conversation with the tutor, and records a hint if the reply counts as one.
     public void record(ExerciseId exercise, TutorExchange exchange, Instant at) {
-        store.inTransaction(() -> {
+        store.inTransaction(steps.person(), () -> {
             if (exchange.counted()) {
                 record(
                         name(exercise),

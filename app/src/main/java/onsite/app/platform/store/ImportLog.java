@@ -57,11 +57,12 @@ public final class ImportLog {
 
     /// Records an import before it writes anything, so that an interrupted one can be undone, too.
     public ImportReceipt begin(String title, Instant now) {
-        return store.callInTransaction(() -> save(ImportReceipt.of(title, unusedTime(now), Optional.empty())));
+        return store.callInTransaction(
+                journal.person(), () -> save(ImportReceipt.of(title, unusedTime(now), Optional.empty())));
     }
 
     void recordMerge(ImportReceipt.Merge merge, String source, Instant now) {
-        store.inTransaction(() -> {
+        store.inTransaction(journal.person(), () -> {
             ImportReceipt receipt = ImportReceipt.of("Onsite data", unusedTime(now), Optional.of(merge));
             merges.put(receipt.id(), receipt.withSource(source), receipt.at());
         });
@@ -85,7 +86,7 @@ public final class ImportLog {
     ///
     /// @param solutions with the time when each was written
     public void addSolutions(ImportReceipt receipt, Map<Submission, Instant> solutions) {
-        store.inTransaction(() -> {
+        store.inTransaction(journal.person(), () -> {
             List<String> ids = new ArrayList<>();
             solutions.forEach((code, at) -> ids.add(store.submissions()
                     .acceptImported(journal.person(), code, at)
@@ -141,7 +142,7 @@ public final class ImportLog {
 
     private void retractPractice(ImportReceipt receipt, Instant at) {
         for (SubmissionId id : receipt.submissionIds()) {
-            store.inTransaction(() -> {
+            store.inTransaction(journal.person(), () -> {
                 // A receipt can come from an edited export, and name anybody's submission.
                 if (id.wasImported() && journal.history().find(id).isPresent()) {
                     journal.entries(JournalEntryKind.RETRACTION)

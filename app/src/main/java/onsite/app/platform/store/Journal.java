@@ -122,8 +122,8 @@ public final class Journal {
         return store.cache().get(List.of(person, "entries"), () -> store.number(NEWEST, person.n()));
     }
 
-    /// Runs `changes` in one transaction.
+    /// Runs `changes` in one transaction, which may only write this person's data.
     public void inTransaction(Runnable changes) {
-        store.inTransaction(changes);
+        store.inTransaction(person, changes);
     }
 }

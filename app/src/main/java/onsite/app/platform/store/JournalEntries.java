@@ -40,6 +40,10 @@ public final class JournalEntries<T> {
         this.kind = kind;
     }
 
+    PersonId person() {
+        return person;
+    }
+
     /// @param body empty for a tombstone
     record Row<T>(String id, Optional<T> body, Instant at) {}
 
@@ -163,7 +167,7 @@ public final class JournalEntries<T> {
 
     /// Inserts or replaces an entry. Does nothing if the value is unchanged.
     public void put(String id, T body, Instant at) {
-        store.inTransaction(() -> {
+        store.inTransaction(person, () -> {
             if (find(id).filter(old -> !old.removed() && old.body().equals(body))
                     .isEmpty()) {
                 add(id, Optional.of(body), at);
@@ -207,7 +211,7 @@ public final class JournalEntries<T> {
 
     /// Does nothing if it isn't there.
     public void remove(String id, Instant at) {
-        store.inTransaction(() -> {
+        store.inTransaction(person, () -> {
             if (find(id).filter(old -> !old.removed()).isPresent()) {
                 add(id, Optional.empty(), at);
             }
@@ -229,7 +233,7 @@ public final class JournalEntries<T> {
     private Instant add(String id, Optional<T> body, Instant now) {
         String earliest = "select coalesce(max(at), -1) + 1 from entries where person = ? and kind = ? and id = ?";
         String insert = "insert into entries (person, kind, id, body, at) values (?, ?, ?, ?, ?)";
-        return store.callInTransaction(() -> {
+        return store.callInTransaction(person, () -> {
             long next = Math.max(store.number(earliest, person.n(), kind.word(), id), now.toEpochMilli());
             long at = Math.min(next, RecordJson.TIME_END.toEpochMilli() - 1);
             store.update(

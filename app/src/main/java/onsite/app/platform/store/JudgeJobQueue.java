@@ -2,7 +2,9 @@ package onsite.app.platform.store;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -64,6 +66,8 @@ public final class JudgeJobQueue {
     /// @param stranded whether no live worker has its edition and its language
     public record Job(SubmissionId id, boolean taken, int ahead, Duration age, boolean stranded) {}
 
+    private record Imported(PersonId person, String id) {}
+
     /// For db-scheduler.
     public DataSource source() {
         return store.source();
@@ -91,7 +95,7 @@ public final class JudgeJobQueue {
     ///
     /// @return how many jobs its owner has now, not counting imports
     public int add(SubmissionId id, Submission submission, String edition) {
-        return store.write(handle -> {
+        return store.write(store.submissions().scopeOf(id), handle -> {
             handle.createUpdate(INSERT
                             + " select :task, s.id, "
                             + DUE
@@ -111,27 +115,35 @@ public final class JudgeJobQueue {
         });
     }
 
-    /// Adds a job for each imported solution that awaits a verdict. Searches for them outside the write lock.
+    /// Adds a job for each imported solution that awaits a verdict. Searches for them without a lock.
     public void addImported(String edition) {
-        String query = "select s.id from submissions s where s.id like ? and " + LACKS_JOB + " order by s.n";
-        List<String> ids = store.read(handle -> handle.select(query, "%" + SubmissionId.IMPORTED)
-                .mapTo(String.class)
-                .list());
-        ids.stream().gather(Gatherers.windowFixed(IMPORTS_PER_WRITE)).forEach(batch -> addImported(batch, edition));
+        String query = "select s.person, s.id from submissions s where s.id like ? and " + LACKS_JOB + " order by s.n";
+        List<Imported> waiting = store.list(
+                query,
+                (row, _) -> new Imported(new PersonId(row.getLong(1)), row.getString(2)),
+                "%" + SubmissionId.IMPORTED);
+        Map<PersonId, List<String>> byPerson = waiting.stream()
+                .collect(Collectors.groupingBy(
+                        Imported::person, LinkedHashMap::new, Collectors.mapping(Imported::id, Collectors.toList())));
+        byPerson.forEach((person, ids) -> ids.stream()
+                .gather(Gatherers.windowFixed(IMPORTS_PER_WRITE))
+                .forEach(batch -> addImported(person, batch, edition)));
     }
 
     /// All of them count as timed, so that one pool of slots limits how many run at once.
-    private void addImported(List<String> ids, String edition) {
+    private void addImported(PersonId person, List<String> ids, String edition) {
         String statement = INSERT + " select :task, s.id, " + DUE
-                + ", :priority - row_number() over (partition by s.person order by s.n),"
+                + ", :priority - row_number() over (order by s.n),"
                 + " false, 1, s.person, :edition, s.language, 1, now()"
                 + " from submissions s where s.id in (<ids>) and " + LACKS_JOB + " on conflict do nothing";
-        store.write(handle -> handle.createUpdate(statement)
-                .bind("task", TASK)
-                .bind("priority", IMPORT_PRIORITY)
-                .bind("edition", edition)
-                .bindList("ids", ids)
-                .execute());
+        store.write(
+                person,
+                handle -> handle.createUpdate(statement)
+                        .bind("task", TASK)
+                        .bind("priority", IMPORT_PRIORITY)
+                        .bind("edition", edition)
+                        .bindList("ids", ids)
+                        .execute());
         store.signals().send(ADDED, "true");
     }
 
@@ -142,7 +154,7 @@ public final class JudgeJobQueue {
     /// Stores a verdict whose explanation follows, unless the submission has one.
     public void announce(SubmissionId id, Judgement verdict, Instant at) {
         Written written = Written.of(verdict, at, false);
-        store.inTransaction(() -> {
+        store.inTransaction(scopeOf(id), () -> {
             store.submissions().add(id, written);
             store.signals().send(JUDGED, id.text());
         });
@@ -153,12 +165,19 @@ public final class JudgeJobQueue {
     /// @param judgement empty if there is nothing to add to what is stored
     public void finish(SubmissionId id, Optional<Judgement> judgement, Instant at) {
         Optional<Written> written = judgement.map(each -> Written.of(each, at, true));
-        store.inTransaction(() -> {
+        store.inTransaction(scopeOf(id), () -> {
             written.ifPresent(each -> store.submissions().add(id, each));
             store.submissions().endExplanation(id);
             remove(id);
             store.signals().send(JUDGED, id.text());
         });
+    }
+
+    /// A worker can only learn the owner from the job. That's gone if another worker has finished it first.
+    private WriteScope scopeOf(SubmissionId id) {
+        return store.value(Long.class, "select person from jobs where task_instance = ?", id)
+                .<WriteScope>map(PersonId::new)
+                .orElse(GroupScope.EVERYTHING);
     }
 
     private void remove(SubmissionId id) {
@@ -192,6 +211,10 @@ public final class JudgeJobQueue {
     /// Moves jobs to this edition if no server or worker has theirs anymore, as after an upgrade.
     public void adopt(String edition) {
         String living = "select edition from machines m where " + ServerHeartbeatRegistry.ALIVE;
-        store.update("update jobs set edition = ? where not picked and edition not in (" + living + ")", edition);
+        String orphaned = " where not picked and edition not in (" + living + ")";
+        for (PersonId person :
+                store.list("select distinct person from jobs" + orphaned, (row, _) -> new PersonId(row.getLong(1)))) {
+            store.update(person, "update jobs set edition = ?" + orphaned + " and person = ?", edition, person.n());
+        }
     }
 }

@@ -61,7 +61,7 @@ public final class JudgedSubmissionQueries {
     /// @param rated the watermark from an earlier result, or 0
     public Unrated unrated(long rated) {
         record Open(long n, ExerciseId exercise, boolean judged) {}
-        long newest = store.number("select coalesce(max(n), 0) from submissions");
+        long newest = store.number("select coalesce(max(n), 0) from submissions where person = ?", person.n());
         List<Open> open = store.read(handle -> LenientRowReader.list(
                 handle.createQuery("select s.n, s.exercise, (select count(*) from judgements j"
                                 + " where j.submission = s.id) as judged"

@@ -20,7 +20,7 @@ public final class LoginRateLimiter {
     /// @return false if there have been too many
     public boolean allow(String email, Instant now) {
         String target = AuthTokenStore.hash(email);
-        return store.callInTransaction(() -> {
+        return store.callInTransaction(GroupScope.ACCOUNTS, () -> {
             store.update("delete from guesses where at <= ?", now.minus(WINDOW));
             boolean allowed = store.number("select count(*) from guesses where target = ?", target) < ALLOWED;
             if (allowed) {
@@ -31,6 +31,6 @@ public final class LoginRateLimiter {
     }
 
     public void forget(String email) {
-        store.update("delete from guesses where target = ?", AuthTokenStore.hash(email));
+        store.update(GroupScope.ACCOUNTS, "delete from guesses where target = ?", AuthTokenStore.hash(email));
     }
 }

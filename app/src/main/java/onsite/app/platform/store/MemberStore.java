@@ -56,7 +56,7 @@ public final class MemberStore {
 
     /// Adds a person with an empty journal, who has no way to sign in yet.
     public Member add(String name, Role role, Instant now) {
-        return store.callInTransaction(() -> {
+        return store.callInTransaction(GroupScope.ACCOUNTS, () -> {
             PersonId person = store.person(UUID.randomUUID().toString(), now);
             String insert = "insert into members (person, name, role, at) values (?, ?, ?, ?)";
             store.update(insert, person.n(), name, role.id(), now);
@@ -70,28 +70,38 @@ public final class MemberStore {
     }
 
     public void setPassword(PersonId person, String email, String hash) {
-        store.update("update members set email = ?, password = ? where person = ?", email, hash, person.n());
+        store.update(
+                GroupScope.ACCOUNTS,
+                "update members set email = ?, password = ? where person = ?",
+                email,
+                hash,
+                person.n());
     }
 
     public void setSubject(PersonId person, String issuer, String subject) {
-        store.update("update members set issuer = ?, subject = ? where person = ?", issuer, subject, person.n());
+        store.update(
+                GroupScope.ACCOUNTS,
+                "update members set issuer = ?, subject = ? where person = ?",
+                issuer,
+                subject,
+                person.n());
     }
 
     public void setEmail(PersonId person, String email) {
-        store.update("update members set email = ? where person = ?", email, person.n());
+        store.update(GroupScope.ACCOUNTS, "update members set email = ? where person = ?", email, person.n());
     }
 
     public void setName(PersonId person, String name) {
-        store.update("update members set name = ? where person = ?", name, person.n());
+        store.update(GroupScope.ACCOUNTS, "update members set name = ? where person = ?", name, person.n());
     }
 
     public void setRole(PersonId person, Role role) {
-        store.update("update members set role = ? where person = ?", role.id(), person.n());
+        store.update(GroupScope.ACCOUNTS, "update members set role = ? where person = ?", role.id(), person.n());
     }
 
     /// Erases the account, the journal, and dependent rows. The person's id is never reused.
     public void remove(PersonId person) {
-        store.inTransaction(() -> {
+        store.inTransaction(GroupScope.EVERYTHING, () -> {
             new RoundInviteLinkStore(store).deleteAll(person);
             store.update(
                     "delete from judgements where submission in (select id from submissions where person = ?)",

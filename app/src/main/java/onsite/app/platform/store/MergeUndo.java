@@ -162,7 +162,7 @@ final class MergeUndo {
                 return;
             }
             batch.insert(statements, earlier);
-            mark(statements, String.valueOf(BatchWriter.newest(handle)));
+            mark(statements, String.valueOf(batch.numberOf(handle, earlier)));
             imported.forEach(each -> mark(statements, String.valueOf(each.n())));
         });
     }

@@ -68,7 +68,7 @@ public final class MockEventLog {
 
     /// The event is durable when this returns.
     public Event append(SessionId session, Kind kind, JsonNode body, Instant at) {
-        return store.write(handle -> {
+        return store.write(events.person(), handle -> {
             int seq = of(session).size();
             Instant stored = events.append(session.text(), new Happened(kind, body), at);
             return new Event(session, seq, kind, body, stored);

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
+import org.jdbi.v3.core.statement.Query;
 import org.jdbi.v3.core.transaction.TransactionIsolationLevel;
 import org.postgresql.util.PSQLException;
 
@@ -21,13 +22,18 @@ import org.postgresql.util.PSQLException;
 ///
 /// @param migrates false for a worker, which must not change the tables under a running server
 record PostgreSqlBackend(DatabaseUrl url, boolean migrates) implements DatabaseDialect {
-    private static final int CONNECTIONS = 10;
+    static final int CONNECTIONS = 10;
+
+    /// Leaves some connections to readers, even while all writers wait.
+    static final int WRITERS_MAX = CONNECTIONS - 3;
 
     /// How long a query waits for a connection. During an [DatabaseCircuitBreaker], it doesn't wait at all.
     private static final int PATIENCE_MILLIS = 3000;
 
-    /// The advisory lock key for writers; any number that nothing else locks would do.
-    private static final long WRITING = 0x6f6e73697465L;
+    /// The advisory lock that all writers share. Older versions take it exclusively, so don't change it.
+    private static final long GROUP_KEY = 0x6f6e73697465L;
+
+    private static final long ACCOUNTS_KEY = GROUP_KEY + 1;
 
     @Override
     public Path place() {
@@ -75,30 +81,30 @@ record PostgreSqlBackend(DatabaseUrl url, boolean migrates) implements DatabaseD
         return jdbi.inTransaction(TransactionIsolationLevel.REPEATABLE_READ, handle -> queries.apply(handle));
     }
 
-    /// If a machine vanishes while it holds the lock, PostgreSQL ends its session, so that the
-    /// others can go on.
     @Override
-    public void lock(Handle handle) {
-        lock(handle, WRITING);
+    public WriteLocks newWriteLocks() {
+        return WriteLocks.perScope(WRITERS_MAX);
     }
 
-    /// Locks this person's drafts until the transaction ends.
-    static void lockDrafts(Handle handle, PersonId person) {
-        lock(handle, -person.n());
-    }
-
-    private static void lock(Handle handle, long key) {
-        handle.select(
-                        "select set_config('idle_in_transaction_session_timeout', '10s', true) as idle,"
-                                + " set_config('lock_timeout', '30s', true) as waiting, pg_advisory_xact_lock(?)",
-                        key)
-                .mapToMap()
-                .list();
+    /// Takes the group's lock first, and then at most one more, so these locks can't deadlock. If a machine vanishes
+    /// while it holds them, PostgreSQL ends its session, so that the others can go on.
+    @Override
+    public void lock(Handle handle, WriteScope scope) {
+        String timeouts = "select set_config('idle_in_transaction_session_timeout', '10s', true) as idle,"
+                + " set_config('lock_timeout', '30s', true) as waiting, ";
+        String sharedAndOwn = timeouts + "pg_advisory_xact_lock_shared(?), pg_advisory_xact_lock(?)";
+        Query locking = switch (scope) {
+            case PersonId person -> handle.select(sharedAndOwn, GROUP_KEY, -person.n());
+            case GroupScope.ACCOUNTS -> handle.select(sharedAndOwn, GROUP_KEY, ACCOUNTS_KEY);
+            case GroupScope.EVERYTHING -> handle.select(timeouts + "pg_advisory_xact_lock(?)", GROUP_KEY);
+        };
+        locking.mapToMap().list();
     }
 
     @Override
     public boolean isBusy(Throwable failure) {
-        return hasState(failure, "55P03"); // lock_not_available
+        return hasState(failure, "55P03") // lock_not_available
+                || hasState(failure, "40P01"); // deadlock_detected: two people import the same ids at once
     }
 
     @Override

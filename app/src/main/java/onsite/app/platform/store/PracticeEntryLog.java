@@ -33,7 +33,7 @@ public final class PracticeEntryLog {
         if (rest.isEmpty()) {
             return;
         }
-        store.inTransaction(() -> {
+        store.inTransaction(done.person(), () -> {
             for (PracticeEntry each : rest) {
                 if (!has(each)) {
                     done.put(each.cause(), each, each.at());
@@ -69,7 +69,7 @@ public final class PracticeEntryLog {
 
     /// Overrides a submission's rating with the person's own.
     public void correct(SubmissionId submission, Rating rating, Instant at) {
-        store.inTransaction(() -> {
+        store.inTransaction(done.person(), () -> {
             corrections.put(submission.text(), new Correction(rating), at);
             correct(submission.text(), at);
         });

@@ -33,7 +33,7 @@ public final class ReadingStore {
     }
 
     public void put(String subject, Reading reading, Instant at) {
-        store.write(handle -> {
+        store.write(person, handle -> {
             entries.put(subject, reading, at);
             return TranscriptStore.eraseReplaced(handle, person, JournalEntryKind.READING.word());
         });
@@ -44,7 +44,7 @@ public final class ReadingStore {
     public void addMissingTallies() {
         for (JournalEntry<Reading> entry : entries.current()) {
             if (entry.body().vote().isPresent() && entry.body().tally().isEmpty()) {
-                store.inTransaction(() -> addTally(entry.id()));
+                store.inTransaction(person, () -> addTally(entry.id()));
             }
         }
     }
@@ -57,8 +57,10 @@ public final class ReadingStore {
 
     /// Erases a reading's copy of a transcript, and keeps its vote.
     public void eraseSpoken(String subject, Instant at) {
-        store.inTransaction(() -> entries.find(subject)
-                .ifPresent(stored -> put(subject, stored.body().withoutSpoken(), at)));
+        store.inTransaction(
+                person,
+                () -> entries.find(subject)
+                        .ifPresent(stored -> put(subject, stored.body().withoutSpoken(), at)));
     }
 
     /// Erases the transcripts in everybody's readings, in a copy of the database.

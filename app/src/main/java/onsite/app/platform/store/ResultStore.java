@@ -39,7 +39,7 @@ public final class ResultStore<T> {
     /// @return the result that counts
     public T keep(String id, T result, Predicate<T> applies, Instant now) {
         try {
-            return store.callInTransaction(() -> appendIfMissing(id, result, applies, now));
+            return store.callInTransaction(person, () -> appendIfMissing(id, result, applies, now));
         } catch (StoreException e) {
             if (store.isInTransaction()) {
                 throw e; // the caller's writes are lost, too

@@ -20,11 +20,25 @@ public record RoundInviteLinkStore(Store store) {
             SessionId id, PersonId host, String name, boolean interviews, String plan, String language, Instant now) {
         String insert =
                 "insert into round_links (id, host, candidate, plan, host_name, language, at) values (?, ?, ?, ?, ?, ?, ?)";
-        store.inTransaction(() -> {
-            delete("where at < ?", now.minus(RoundInviteLink.KEPT).toEpochMilli());
+        deleteExpired(now);
+        store.inTransaction(host, () -> {
             PersonId candidate = interviews ? store.person("guest " + id, now) : host;
             store.update(insert, id.text(), host.n(), candidate.n(), plan, name, language, now);
         });
+    }
+
+    /// Looks first, because erasing a guest makes the whole group wait.
+    private void deleteExpired(Instant now) {
+        String expired = "where at < ?";
+        long cutoff = now.minus(RoundInviteLink.KEPT).toEpochMilli();
+        if (!select(expired, cutoff).isEmpty()) {
+            delete(expired, cutoff);
+        }
+    }
+
+    /// A round's link and texts change under its candidate's lock, like its events.
+    WriteScope scopeOf(SessionId id) {
+        return find(id).<WriteScope>map(RoundInviteLink::candidate).orElse(GroupScope.EVERYTHING);
     }
 
     void deleteAll(PersonId host) {
@@ -33,7 +47,7 @@ public record RoundInviteLinkStore(Store store) {
 
     /// Also deletes their shared texts, and the journals of guests.
     private void delete(String which, long value) {
-        store.inTransaction(() -> {
+        store.inTransaction(GroupScope.EVERYTHING, () -> {
             for (RoundInviteLink link : select(which, value)) {
                 store.update(
                         "delete from round_edits where round = ?", link.id().text());
@@ -57,6 +71,7 @@ public record RoundInviteLinkStore(Store store) {
     /// Gives the seat to the first one who asks. Does nothing if it's taken.
     public void seat(SessionId id, String name, String secret) {
         change(
+                id,
                 "guest_name = ?, seat = ? where id = ? and seat = '' and withdrawn = 0",
                 name,
                 AuthTokenStore.hash(secret),
@@ -64,19 +79,19 @@ public record RoundInviteLinkStore(Store store) {
     }
 
     public void withdraw(SessionId id) {
-        change("withdrawn = 1 where id = ?", id.text());
+        change(id, "withdrawn = 1 where id = ?", id.text());
     }
 
     public void setLanguage(SessionId id, String language) {
-        change("language = ? where id = ?", language, id.text());
+        change(id, "language = ? where id = ?", language, id.text());
     }
 
     public void shareNotes(SessionId id, boolean shared) {
-        change("notes_shared = ? where id = ?", shared ? 1 : 0, id.text());
+        change(id, "notes_shared = ? where id = ?", shared ? 1 : 0, id.text());
     }
 
-    private void change(String how, Object... values) {
-        store.update("update round_links set " + how, values);
+    private void change(SessionId id, String how, Object... values) {
+        store.update(scopeOf(id), "update round_links set " + how, values);
     }
 
     private List<RoundInviteLink> select(String which, Object value) {

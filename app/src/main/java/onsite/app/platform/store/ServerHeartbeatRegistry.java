@@ -11,7 +11,7 @@ import onsite.exercise.Language;
 
 /// Heartbeat registry of a group's running servers and workers. Only for PostgreSQL.
 ///
-/// Nothing depends on the order of these rows, so they are written without the write lock.
+/// Nothing depends on the order of these rows, so they are written without a write lock.
 public final class ServerHeartbeatRegistry {
     /// The heartbeat interval: how often each machine must call [#heartbeat].
     public static final Duration BEAT = Duration.ofSeconds(2);

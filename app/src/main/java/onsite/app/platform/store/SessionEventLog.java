@@ -39,7 +39,7 @@ public final class SessionEventLog {
     }
 
     public void begin(StoredSession session) {
-        store.inTransaction(() -> session.events().forEach(event -> append(session.id(), event)));
+        store.inTransaction(steps.person(), () -> session.events().forEach(event -> append(session.id(), event)));
     }
 
     /// Does nothing if the session already has this step, as after a double click.
@@ -53,7 +53,7 @@ public final class SessionEventLog {
     ///
     /// @param size the number of steps that it had then
     public void ifUnchanged(SubmissionId session, int size, Runnable writes) {
-        store.inTransaction(() -> {
+        store.inTransaction(steps.person(), () -> {
             if (steps.all(session.text()).size() == size) {
                 writes.run();
             }

@@ -154,7 +154,12 @@ record SqliteBackend(Path file, Duration patience) implements DatabaseDialect {
 
     /// Every transaction locks the file already.
     @Override
-    public void lock(Handle handle) {}
+    public void lock(Handle handle, WriteScope scope) {}
+
+    @Override
+    public WriteLocks newWriteLocks() {
+        return WriteLocks.oneWriter();
+    }
 
     @Override
     public boolean isBusy(Throwable failure) {

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
@@ -20,9 +19,9 @@ import org.jspecify.annotations.Nullable;
 
 /// The database: a SQLite file for one person, or PostgreSQL for a group. Both get the same SQL.
 ///
-/// There is one writer at a time, so that rows become visible in sequence order. Inside this process, writers wait on a
-/// fair lock, without holding a connection. A transaction blocks all other writers, so compute before it begins, and
-/// write many rows in [BatchWriter].
+/// Each [WriteScope] has one writer at a time, so a person's rows become visible in sequence order. Different people's
+/// rows don't. On SQLite, all scopes share one writer. Compute before a transaction begins, and write many rows in
+/// [BatchWriter].
 ///
 /// A commit is durable when it returns.
 ///
@@ -31,7 +30,7 @@ public final class Store implements AutoCloseable {
     private final DatabaseDialect dialect;
     private final HikariDataSource source;
     private final Jdbi jdbi;
-    private final ReentrantLock writing = new ReentrantLock(true);
+    private final WriteLocks locks;
     private final SerialTaskRunner imports = new SerialTaskRunner();
     private final SerialTaskRunner exports = new SerialTaskRunner();
     private final Optional<DatabaseFileMonitor> file;
@@ -41,6 +40,7 @@ public final class Store implements AutoCloseable {
     private final Optional<DatabaseCircuitBreaker> outage;
     private final AtomicLong queries = new AtomicLong();
     private final AtomicLong writingNanos = new AtomicLong();
+    private final AtomicLong waitingNanos = new AtomicLong();
 
     Store(DatabaseDialect dialect, HikariDataSource source, Optional<DatabaseFileMonitor> file) {
         this.dialect = dialect;
@@ -50,9 +50,9 @@ public final class Store implements AutoCloseable {
             ColumnCodecs.replaceNul(jdbi);
         }
         this.file = file;
+        this.locks = dialect.newWriteLocks();
         this.cache = new QueryCache(
-                () -> file.map(DatabaseFileMonitor::commits).orElse(OptionalLong.empty()),
-                writing::isHeldByCurrentThread);
+                () -> file.map(DatabaseFileMonitor::commits).orElse(OptionalLong.empty()), this::isInTransaction);
         this.backups = new BackupService(dialect.place());
         Optional<DatabaseUrl> shared =
                 dialect instanceof PostgreSqlBackend(DatabaseUrl url, var _) ? Optional.of(url) : Optional.empty();
@@ -140,9 +140,9 @@ public final class Store implements AutoCloseable {
         return exports;
     }
 
-    /// Whether a thread of this program is waiting to write.
-    boolean hasWaitingWriter() {
-        return writing.hasQueuedThreads();
+    /// Whether a thread of this program is waiting to write in this scope.
+    boolean hasWaitingWriter(WriteScope scope) {
+        return locks.hasWaitingWriter(scope);
     }
 
     /// The number of reads so far.
@@ -150,9 +150,14 @@ public final class Store implements AutoCloseable {
         return queries.get();
     }
 
-    /// Total time that this process has held the write lock.
+    /// Total time that this process has held write locks.
     public double writingSeconds() {
         return writingNanos.get() / 1e9;
+    }
+
+    /// Total time that this process's writers have waited for a lock and a connection.
+    public double waitingSeconds() {
+        return waitingNanos.get() / 1e9;
     }
 
     /// The local user's journal.
@@ -166,7 +171,7 @@ public final class Store implements AutoCloseable {
 
     /// Finds a person by name, or adds them.
     public PersonId person(String name, Instant now) {
-        return callInTransaction(() -> {
+        return callInTransaction(currentScope().orElse(GroupScope.ACCOUNTS), () -> {
             update("insert into people (name, at) values (?, ?) on conflict (name) do nothing", name, now);
             return new PersonId(number("select n from people where name = ?", name));
         });
@@ -226,11 +231,16 @@ public final class Store implements AutoCloseable {
         return value(Long.class, query, values).orElseThrow();
     }
 
-    /// Runs one statement, as [#write] does.
+    /// Runs one statement in the caller's transaction. Without one, it excludes every other writer.
     ///
     /// @return the number of rows that it changed
     int update(String statement, @Nullable Object... values) {
-        return write(handle -> handle.execute(statement, values));
+        return update(currentScope().orElse(GroupScope.EVERYTHING), statement, values);
+    }
+
+    /// Runs one statement, as [#write] does.
+    int update(WriteScope scope, String statement, @Nullable Object... values) {
+        return write(scope, handle -> handle.execute(statement, values));
     }
 
     <T> T read(Function<Handle, T> query) {
@@ -256,60 +266,62 @@ public final class Store implements AutoCloseable {
     /// Runs `change` in a transaction. Nested reads and writes use the same connection.
     ///
     /// @throws DiskFullException if the disk has no space left
-    /// @throws StoreBusyException if another process holds the write lock for too long
+    /// @throws StoreBusyException if another writer holds the lock for too long
     /// @throws StoreUnusableException as [#check] does
-    <T> T write(Function<Handle, T> change) {
-        writing.lock();
+    /// @throws IllegalStateException inside a transaction that doesn't cover this scope: a second lock could deadlock
+    <T> T write(WriteScope scope, Function<Handle, T> change) {
         try {
-            outage.ifPresent(DatabaseCircuitBreaker::check);
-            if (writing.getHoldCount() > 1) {
-                return jdbi.inTransaction(change::apply);
+            Optional<WriteScope> outer = currentScope();
+            if (outer.isEmpty()) {
+                long asked = System.nanoTime();
+                return locks.callLocked(scope, () -> lockAndCommit(scope, change, asked));
             }
-            file.ifPresent(DatabaseFileMonitor::check);
-            var locked = new AtomicLong();
-            T result = jdbi.inTransaction(handle -> {
-                dialect.lock(handle);
-                locked.set(System.nanoTime());
-                file.ifPresent(DatabaseFileMonitor::checkVersion);
-                return change.apply(handle);
-            });
-            writingNanos.addAndGet(System.nanoTime() - locked.get());
-            file.ifPresent(DatabaseFileMonitor::check); // or the commit went into a file that is gone
-            return result;
+            if (!outer.get().equals(scope) && !outer.get().equals(GroupScope.EVERYTHING)) {
+                throw new IllegalStateException("a transaction for " + outer.get() + " can't write for " + scope);
+            }
+            outage.ifPresent(DatabaseCircuitBreaker::check);
+            return jdbi.inTransaction(change::apply);
         } catch (JdbiException e) {
             throw explained(e);
-        } finally {
-            writing.unlock();
         }
     }
 
-    /// Like [#write], for a change to this person's drafts only. Drafts are most of a group's writes, and their
-    /// order matters only per person. So on PostgreSQL, they bypass the global write lock.
-    <T> T writeDrafts(PersonId person, Function<Handle, T> change) {
-        if (dialect instanceof SqliteBackend) {
-            return write(change);
-        }
-        return read(connection -> connection.inTransaction(handle -> {
-            PostgreSqlBackend.lockDrafts(handle, person);
+    private <T> T lockAndCommit(WriteScope scope, Function<Handle, T> change, long askedNanos) {
+        outage.ifPresent(DatabaseCircuitBreaker::check);
+        file.ifPresent(DatabaseFileMonitor::check);
+        var locked = new AtomicLong();
+        T result = jdbi.inTransaction(handle -> {
+            dialect.lock(handle, scope);
+            locked.set(System.nanoTime());
+            waitingNanos.addAndGet(locked.get() - askedNanos);
+            file.ifPresent(DatabaseFileMonitor::checkVersion);
             return change.apply(handle);
-        }));
+        });
+        writingNanos.addAndGet(System.nanoTime() - locked.get());
+        file.ifPresent(DatabaseFileMonitor::check); // or the commit went into a file that is gone
+        return result;
+    }
+
+    /// The scope of this thread's transaction.
+    Optional<WriteScope> currentScope() {
+        return locks.held();
     }
 
     boolean isInTransaction() {
-        return writing.isHeldByCurrentThread();
+        return currentScope().isPresent();
     }
 
-    /// Runs `changes` in one transaction.
-    public void inTransaction(Runnable changes) {
-        write(_ -> {
+    /// Runs `changes` in one transaction that excludes the scope's other writers.
+    public void inTransaction(WriteScope scope, Runnable changes) {
+        write(scope, _ -> {
             changes.run();
             return true;
         });
     }
 
-    /// Runs `changes` in one transaction that excludes other writers, and returns its result.
-    public <T> T callInTransaction(Supplier<T> changes) {
-        return write(_ -> changes.get());
+    /// Like [#inTransaction], and returns the result.
+    public <T> T callInTransaction(WriteScope scope, Supplier<T> changes) {
+        return write(scope, _ -> changes.get());
     }
 
     /// Translates a failure caused by an outage, corruption, a lock timeout or a full disk.

@@ -56,19 +56,34 @@ public final class SubmissionLog {
 
     /// The submission is durable when this returns.
     public void accept(PersonId person, SubmissionId id, Submission submission, TestScope scope, Instant at) {
-        store.write(handle -> handle.createUpdate(
-                        "insert into submissions (person, id, exercise, language, files, stated_time, scope, inputs, at)"
-                                + " values (:person, :id, :exercise, :language, :files, :stated, :scope, :inputs, :at)")
-                .bind("person", person.n())
-                .bind("id", id)
-                .bind("exercise", submission.exercise())
-                .bind("language", submission.language().id())
-                .bind("files", ColumnCodecs.files(submission.files()))
-                .bind("stated", ColumnCodecs.growth(submission.statedTime()))
-                .bind("scope", ColumnCodecs.scopeWord(scope))
-                .bind("inputs", ColumnCodecs.inputs(scope))
-                .bind("at", at)
-                .execute());
+        store.write(
+                person,
+                handle -> handle.createUpdate(
+                                "insert into submissions (person, id, exercise, language, files, stated_time, scope, inputs, at)"
+                                        + " values (:person, :id, :exercise, :language, :files, :stated, :scope, :inputs, :at)")
+                        .bind("person", person.n())
+                        .bind("id", id)
+                        .bind("exercise", submission.exercise())
+                        .bind("language", submission.language().id())
+                        .bind("files", ColumnCodecs.files(submission.files()))
+                        .bind("stated", ColumnCodecs.growth(submission.statedTime()))
+                        .bind("scope", ColumnCodecs.scopeWord(scope))
+                        .bind("inputs", ColumnCodecs.inputs(scope))
+                        .bind("at", at)
+                        .execute());
+    }
+
+    /// The scope in which a submission and its judgement change: its owner's. Inside a transaction, it doesn't look the
+    /// owner up, because a worker may not read that column.
+    public WriteScope scopeOf(SubmissionId id) {
+        return store.currentScope()
+                .or(() -> store.isShared() ? owner(id) : Optional.empty())
+                .orElse(GroupScope.EVERYTHING);
+    }
+
+    private Optional<PersonId> owner(SubmissionId id) {
+        return store.value(Long.class, "select person from submissions where id = ?", id)
+                .map(PersonId::new);
     }
 
     /// A serialized judgement. Create it before the transaction, because serializing takes time.
@@ -91,7 +106,7 @@ public final class SubmissionLog {
 
     /// Parses the stored judgement only on a conflict, to see whether it's damaged.
     void add(SubmissionId id, Written judgement) {
-        store.inTransaction(() -> {
+        store.inTransaction(scopeOf(id), () -> {
             if (insert(id, judgement) == 0
                     && find(id).flatMap(StoredSubmission::judged).isEmpty()) {
                 store.update("delete from judgements where submission = ?", id);
@@ -107,7 +122,7 @@ public final class SubmissionLog {
 
     /// Marks a verdict as final, although its explanation was interrupted.
     public void endExplanation(SubmissionId id) {
-        store.update("update judgements set explained = 1 where submission = ?", id);
+        store.update(scopeOf(id), "update judgements set explained = 1 where submission = ?", id);
     }
 
     public Optional<StoredSubmission> find(SubmissionId id) {
@@ -140,12 +155,12 @@ public final class SubmissionLog {
 
     /// Records that somebody asked for a verdict on this imported submission.
     public void owe(SubmissionId id) {
-        store.update("update submissions set owed = 1 where id = ?", id);
+        store.update(scopeOf(id), "update submissions set owed = 1 where id = ?", id);
     }
 
     /// Cancels the judging of an imported submission, unless it has begun.
     public void withdraw(SubmissionId id) {
-        store.inTransaction(() -> {
+        store.inTransaction(scopeOf(id), () -> {
             store.update("update submissions set owed = 0 where id = ?", id);
             if (store.isShared()) {
                 store.jobs().dropIfWaiting(id);

@@ -38,7 +38,7 @@ public final class TranscriptStore {
     /// Adds a transcript, or replaces the one that began at the same time, unless that was deleted.
     public void put(String subject, Transcript transcript, Instant at) {
         String id = id(subject, transcript.began());
-        store.write(handle -> {
+        store.write(journal.person(), handle -> {
             if (entries.rows("and id = :id", Map.of("id", id)).stream()
                     .map(JournalEntries.Row::body)
                     .allMatch(Optional::isPresent)) {
@@ -49,7 +49,7 @@ public final class TranscriptStore {
     }
 
     public void delete(String subject, Instant began, Instant at) {
-        store.write(handle -> {
+        store.write(journal.person(), handle -> {
             entries.remove(id(subject, began), at);
             return eraseReplaced(handle, journal.person(), JournalEntryKind.TRANSCRIPT.word());
         });

@@ -17,8 +17,9 @@
 ///   exports. Change a record only so that it still reads old entries, with an `Optional` for what's new, or write a
 ///   migration. Either way, raise the version with a new migration, even an empty one, so that older versions refuse
 ///   the database ([NewerVersionCheck]).
-/// - **One SQL dialect.** [DatabaseDialect] has the few differences between SQLite and PostgreSQL. Both serialize
-///   writers, so a reader that has seen an entry has missed no earlier one.
+/// - **One SQL dialect.** [DatabaseDialect] has the few differences between SQLite and PostgreSQL.
+/// - **One writer per person.** Each transaction names its [WriteScope]. A reader that has seen a person's entry has
+///   missed no earlier one of theirs. That doesn't hold across people, who write concurrently on PostgreSQL.
 /// - **Write locks are short.** Bulk inserts use [BatchWriter]. Imports run one at a time ([SerialTaskRunner]), and so
 ///   do exports.
 /// - **Old data.** Only migrations know older schemas. They run on the database in one transaction, after a backup, and

@@ -97,7 +97,7 @@ final class DatabaseJudgingQueue implements JudgingQueue {
 
     @Override
     public void add(PersonId person, SubmissionId id, Submission submission, TestScope scope) {
-        store.inTransaction(() -> {
+        store.inTransaction(person, () -> {
             store.submissions().accept(person, id, submission, scope, clock.instant());
             addJob(id, submission);
         });
@@ -106,7 +106,7 @@ final class DatabaseJudgingQueue implements JudgingQueue {
 
     @Override
     public void add(StoredSubmission stored) {
-        store.inTransaction(() -> {
+        store.inTransaction(store.submissions().scopeOf(stored.id()), () -> {
             if (store.submissions()
                     .find(stored.id())
                     .flatMap(StoredSubmission::judged)

@@ -25,6 +25,7 @@ import onsite.app.platform.rounds.InterviewLoopState;
 import onsite.app.platform.store.Assignment;
 import onsite.app.platform.store.AssignmentStore;
 import onsite.app.platform.store.ClassroomStore;
+import onsite.app.platform.store.GroupScope;
 import onsite.app.platform.store.Journal;
 import onsite.app.platform.store.JournalEntryKind;
 import onsite.app.platform.store.PersonId;
@@ -639,7 +640,7 @@ class TeachingTest {
                 "");
         SubmissionId run = SubmissionId.next(at, random);
         PersonId person = person(name);
-        store.inTransaction(() -> {
+        store.inTransaction(GroupScope.EVERYTHING, () -> {
             store.submissions().accept(person, run, submission, scope, at);
             store.submissions().judged(run, judgement, at);
         });

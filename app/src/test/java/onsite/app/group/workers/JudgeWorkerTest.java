@@ -26,6 +26,7 @@ import onsite.app.RecordedCandidate.MovedClock;
 import onsite.app.exercises.coding.Judgements;
 import onsite.app.platform.store.DatabaseDownException;
 import onsite.app.platform.store.Databases;
+import onsite.app.platform.store.GroupScope;
 import onsite.app.platform.store.JudgeJobQueue.Job;
 import onsite.app.platform.store.PersonId;
 import onsite.app.platform.store.Store;
@@ -353,7 +354,9 @@ class JudgeWorkerTest {
 
     @Test
     void importsTakeTurnsBehindLiveWorkAndFillNobodysQueue() throws Exception {
-        store.inTransaction(() -> IntStream.rangeClosed(1, 210).forEach(i -> imported(ada, "Ada's old " + i)));
+        store.inTransaction(
+                GroupScope.EVERYTHING,
+                () -> IntStream.rangeClosed(1, 210).forEach(i -> imported(ada, "Ada's old " + i)));
         imported(ben, "Ben's old 1");
         store.jobs().addImported(BuildFingerprint.of(content).text());
         submit(ada, "Ada 1");

@@ -94,7 +94,9 @@ class CollaborativeTextTest {
         try (Store store = Databases.SQLITE.open(folder, "full")) {
             CollaborativeText shared = text(store);
             shared.startWith("a");
-            store.write(handle -> handle.execute("update round_edits set total = ?", (8 << 20) - 200));
+            store.write(
+                    GroupScope.EVERYTHING,
+                    handle -> handle.execute("update round_edits set total = ?", (8 << 20) - 200));
 
             assertThat(shared.add(1, edit("[1]"))).isTrue();
             assertThatIllegalArgumentException()

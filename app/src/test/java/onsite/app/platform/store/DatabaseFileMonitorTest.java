@@ -91,7 +91,7 @@ class DatabaseFileMonitorTest {
 
     @Test
     void aFileThatIsDeletedDuringACommitIsNotAcknowledged() {
-        assertThatThrownBy(() -> store.inTransaction(() -> {
+        assertThatThrownBy(() -> store.inTransaction(GroupScope.EVERYTHING, () -> {
                     win(store, "second");
                     assertThat(file.toFile().delete()).isTrue();
                 }))

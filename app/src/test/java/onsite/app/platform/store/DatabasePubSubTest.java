@@ -29,11 +29,11 @@ class DatabasePubSubTest {
             }
             store.signals().send("rounds", "another topic");
             assertThatIllegalStateException()
-                    .isThrownBy(() -> store.inTransaction(() -> {
+                    .isThrownBy(() -> store.inTransaction(GroupScope.EVERYTHING, () -> {
                         store.signals().send("round", "rolled back");
                         throw new IllegalStateException();
                     }));
-            store.inTransaction(() -> store.signals().send("round", "one two"));
+            store.inTransaction(GroupScope.EVERYTHING, () -> store.signals().send("round", "one two"));
             store.signals().send("round", "");
 
             assertThat(heard.take()).isEqualTo("one two");

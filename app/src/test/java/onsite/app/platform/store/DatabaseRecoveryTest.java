@@ -48,7 +48,7 @@ class DatabaseRecoveryTest {
     static void fill() throws Exception {
         Path file = prepared.resolve("onsite.db");
         try (Store store = Store.open(file)) {
-            store.inTransaction(() -> fill(store, new Random(3), 40));
+            store.inTransaction(GroupScope.EVERYTHING, () -> fill(store, new Random(3), 40));
         }
         whole = Files.readAllBytes(file);
         original = rows(file);

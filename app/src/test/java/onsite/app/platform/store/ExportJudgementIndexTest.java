@@ -49,17 +49,19 @@ class ExportJudgementIndexTest {
                     Language.JAVA,
                     new TreeMap<>(Map.of("Solution.java", "class Solution {}")),
                     Optional.empty());
-            store.inTransaction(() -> {
+            store.inTransaction(GroupScope.EVERYTHING, () -> {
                 for (int i = 0; i < 200; i++) {
                     SubmissionId id = SubmissionId.next(NOON, random);
                     store.submissions().accept(PersonId.LOCAL, id, submission, new TestScope.All(), NOON);
                     store.submissions().judged(id, Judgements.wrong(), NOON);
                     String longer = FIELD + "é€},\\\"".repeat(random.nextInt(1_500));
-                    store.write(handle -> handle.execute(
-                            "update judgements set judgement = replace(judgement, ?, ?) where submission = ?",
-                            FIELD,
-                            longer,
-                            id.text()));
+                    store.write(
+                            GroupScope.EVERYTHING,
+                            handle -> handle.execute(
+                                    "update judgements set judgement = replace(judgement, ?, ?) where submission = ?",
+                                    FIELD,
+                                    longer,
+                                    id.text()));
                 }
             });
             var out = new ByteArrayOutputStream();

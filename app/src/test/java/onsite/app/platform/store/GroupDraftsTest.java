@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// On PostgreSQL, each person's drafts have a lock of their own.
+/// On PostgreSQL, a draft only waits for its owner's other writes.
 @Timeout(120)
 @Tag("slow")
 class GroupDraftsTest {
@@ -39,6 +39,7 @@ class GroupDraftsTest {
     void aDraftIsSavedWhileSomebodyElseWrites() {
         try (Store store = Store.open(Databases.newPostgreSql())) {
             long version = store.write(
+                    store.person("Bob", Instant.EPOCH),
                     _ -> CompletableFuture.supplyAsync(() -> save(store, "a")).join());
 
             assertThat(version).isEqualTo(1);
@@ -65,12 +66,14 @@ class GroupDraftsTest {
             save(laptop, "brought along");
             var copy = new ArchiveImporter(laptop, store, store.journal(), _ -> false, Instant.EPOCH);
 
-            Future<ImportResult> imported = store.writeDrafts(PersonId.LOCAL, handle -> {
+            Future<ImportResult> imported = store.write(PersonId.LOCAL, handle -> {
                 Future<ImportResult> begun = threads.submit(() -> copy.copy(text -> text));
-                while (!begun.isDone() && locks(handle, "not granted") == 0) {
+                while (!begun.isDone() && !store.hasWaitingWriter(PersonId.LOCAL)) {
                     Thread.onSpinWait();
                 }
-                assertThat(locks(handle, "granted")).as("only ours").isEqualTo(1);
+                assertThat(locks(handle, "granted and mode = 'ExclusiveLock'"))
+                        .as("only ours")
+                        .isEqualTo(1);
                 return begun;
             });
 

@@ -88,7 +88,7 @@ class MuchDataTest {
 
     @Test
     void whatWasRolledBackIsNotKept() {
-        assertThatThrownBy(() -> store.inTransaction(() -> {
+        assertThatThrownBy(() -> store.inTransaction(GroupScope.EVERYTHING, () -> {
                     wins(store).put("lost", new JournalEntryKind.Text("a"), NOON);
                     assertThat(wins(store).current()).hasSize(1);
                     throw new IllegalStateException("roll back");
@@ -126,19 +126,21 @@ class MuchDataTest {
         var export = new ByteArrayOutputStream();
         try (Store full = open("full.db")) {
             String code = "x".repeat(BatchWriter.CHARACTERS_MAX / 20);
-            full.inTransaction(() -> IntStream.range(0, count).forEach(_ -> submit(full, "a", code)));
+            full.inTransaction(PersonId.LOCAL, () -> IntStream.range(0, count).forEach(_ -> submit(full, "a", code)));
             wins(full).put("a", new JournalEntryKind.Text("a"), NOON);
             new ExportArchive(full, full.journal(), _ -> Optional.empty()).write(export, NOON);
         }
         var archive = new ExportArchive(store, store.journal(), _ -> Optional.empty());
-        store.write(handle -> handle.execute("create trigger crash before insert on submissions"
-                + " when (select count(*) from submissions) = 25"
-                + " begin select raise(abort, 'crash'); end"));
+        store.write(
+                GroupScope.EVERYTHING,
+                handle -> handle.execute("create trigger crash before insert on submissions"
+                        + " when (select count(*) from submissions) = 25"
+                        + " begin select raise(abort, 'crash'); end"));
 
         assertThatThrownBy(() -> archive.read(new ByteArrayInputStream(export.toByteArray()), "f"))
                 .hasMessageContaining("crash");
         int early = store.journal().history().standings().getFirst().submissions();
-        store.write(handle -> handle.execute("drop trigger crash"));
+        store.write(GroupScope.EVERYTHING, handle -> handle.execute("drop trigger crash"));
 
         assertThat(early).isBetween(1, 24);
         assertThat(archive.read(new ByteArrayInputStream(export.toByteArray()), "f")

@@ -29,7 +29,7 @@ import onsite.exercise.TestScope;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Everybody shares one writer, so nobody may keep it for long.
+/// A person has one writer, so nothing may keep it for long.
 @Timeout(120)
 class OneWriterTest {
     private static final int ROWS = 500;
@@ -48,7 +48,7 @@ class OneWriterTest {
             var batch = new BatchWriter(store, PersonId.LOCAL, meanwhile::add);
             batch.add(0, (_, _) -> {
                 saving.start();
-                while (!store.hasWaitingWriter()) {
+                while (!store.hasWaitingWriter(PersonId.LOCAL)) {
                     Thread.onSpinWait();
                 }
             });
@@ -160,7 +160,7 @@ class OneWriterTest {
             log.judged(id, Judgements.accepted(), NOON);
             assertThat(log.find(id).flatMap(StoredSubmission::judgement)).contains(Judgements.wrong());
 
-            store.write(handle -> handle.execute("update judgements set judgement = ?", "{}"));
+            store.write(GroupScope.EVERYTHING, handle -> handle.execute("update judgements set judgement = ?", "{}"));
             log.judged(id, Judgements.accepted(), NOON);
 
             assertThat(log.find(id).flatMap(StoredSubmission::judgement)).contains(Judgements.accepted());

@@ -20,7 +20,7 @@ class SubmissionHistoryTest {
         var random = new Random(1);
         var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         try (Store store = database.open(folder, "runs")) {
-            store.inTransaction(() -> {
+            store.inTransaction(GroupScope.EVERYTHING, () -> {
                 for (int i = 0; i < 100; i++) {
                     SubmissionId id = SubmissionId.next(Instant.EPOCH, random);
                     store.submissions().accept(PersonId.LOCAL, id, submission, new TestScope.All(), Instant.EPOCH);
