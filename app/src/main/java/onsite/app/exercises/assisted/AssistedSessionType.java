@@ -8,11 +8,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import onsite.app.exercises.assisted.ScriptedAssistant.Reply;
 import onsite.app.platform.context.AppContext;
+import onsite.app.platform.context.PerPersonCache;
 import onsite.app.platform.context.RoundPanel;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.context.Workspace;
@@ -25,7 +25,6 @@ import onsite.app.platform.session.SessionRunner;
 import onsite.app.platform.session.SessionStartView;
 import onsite.app.platform.session.SessionStore;
 import onsite.app.platform.session.SessionType;
-import onsite.app.platform.store.SubmissionId;
 import onsite.app.platform.submissions.InitialEditorCode;
 import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.Html;
@@ -45,8 +44,11 @@ public final class AssistedSessionType implements SessionType<AssistedEvent, Ass
     private final AppContext app;
     private final Function<Slug, AssistedExercise> exercises;
 
-    /// One lock for each round whose hidden tests have started, until it's over.
-    private final Map<SubmissionId, Object> replaying = new ConcurrentHashMap<>();
+    /// Makes a save and its version check one step.
+    private final PerPersonCache<Object> saving = new PerPersonCache<>(_ -> new Object());
+
+    /// Lets one of a person's requests run hidden tests at a time.
+    private final PerPersonCache<Object> replaying = new PerPersonCache<>(_ -> new Object());
 
     public record Start(SessionStartView<AssistedRound> start, AssistedExercise assisted, boolean installed) {}
 
@@ -195,7 +197,7 @@ public final class AssistedSessionType implements SessionType<AssistedEvent, Ass
             }
             case "stop" -> actions.stop();
             case "answer" -> answer(actions, context);
-            case "replay" -> conclude(actions);
+            case "replay" -> conclude(actions, context);
             case "repair" -> actions.reopen();
             default -> throw HttpErrors.notFound("Not found", "That action doesn't exist in an assisted round.");
         }
@@ -203,7 +205,13 @@ public final class AssistedSessionType implements SessionType<AssistedEvent, Ass
         context.redirect(session.address() + (repairing ? "/repair" : ""), HttpStatus.SEE_OTHER);
     }
 
-    private synchronized void save(AssistedActions actions, Context context) {
+    private void save(AssistedActions actions, Context context) {
+        synchronized (saving.of(app.user(context))) {
+            saveIfCurrent(actions, context);
+        }
+    }
+
+    private void saveIfCurrent(AssistedActions actions, Context context) {
         String code = context.formParam("code");
         if (code == null) {
             return;
@@ -282,12 +290,9 @@ public final class AssistedSessionType implements SessionType<AssistedEvent, Ass
         }
     }
 
-    private void conclude(AssistedActions actions) throws InterruptedException {
-        synchronized (replaying.computeIfAbsent(actions.id(), _ -> new Object())) {
+    private void conclude(AssistedActions actions, Context context) throws InterruptedException {
+        synchronized (replaying.of(app.user(context))) {
             actions.conclude();
-        }
-        if (actions.round().isOver()) {
-            replaying.remove(actions.id());
         }
     }
 }

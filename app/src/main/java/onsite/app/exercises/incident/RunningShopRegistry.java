@@ -96,6 +96,7 @@ public final class RunningShopRegistry implements AutoCloseable {
                                 + " first.");
             }
             sharing.ifPresent(it -> requireTurn(person, exercise, it.shopsMax()));
+            latest.values().removeIf(RunningShopSession::hasEnded);
             discardOldLogs();
             Attempt attempt = begin.get();
             var shop = new RunningShopSession(attempts, attempt);

@@ -17,9 +17,11 @@ import onsite.rubrics.Reading;
 final class ServerReader {
     private static final Duration WAIT_MAX = Duration.ofSeconds(10);
 
+    private static final int JOBS_MAX = 1000;
+
     private final ReadingService readings;
 
-    /// By person and subject. A job that stays here has failed, and its result says why.
+    /// By person and subject. The result of a failed job says why. Beyond [#JOBS_MAX], finished ones are dropped.
     private final Map<List<Object>, CompletableFuture<String>> jobs = new ConcurrentHashMap<>();
 
     ServerReader(ReadingService readings) {
@@ -42,6 +44,9 @@ final class ServerReader {
     }
 
     void start(UserContext user, Subject subject, LanguageModelClient model) {
+        if (jobs.size() >= JOBS_MAX) {
+            jobs.values().removeIf(CompletableFuture::isDone);
+        }
         jobs.compute(
                 key(user, subject),
                 (_, running) -> running != null && !running.isDone()

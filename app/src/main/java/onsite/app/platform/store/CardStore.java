@@ -31,7 +31,8 @@ public final class CardStore {
     public <R> R cached(String name, Supplier<R> compute) {
         return store.cache()
                 .get(
-                        List.of(journal.person(), CardStore.class, name),
+                        journal.person(),
+                        List.of(CardStore.class, name),
                         () -> Math.max(cards.newest(), states.newest()),
                         compute);
     }

@@ -1,6 +1,5 @@
 package onsite.app.platform.store;
 
-import java.util.List;
 import java.util.stream.Collectors;
 import onsite.coach.session.SessionScore;
 
@@ -119,7 +118,7 @@ public final class Journal {
 
     /// The sequence number of this person's newest entry, from any process. A key for a [SingleEntryCache].
     public long newest() {
-        return store.cache().get(List.of(person, "entries"), () -> store.number(NEWEST, person.n()));
+        return store.cache().get(person, "entries", () -> store.number(NEWEST, person.n()));
     }
 
     /// Runs `changes` in one transaction, which may only write this person's data.

@@ -67,7 +67,7 @@ public final class JournalEntries<T> {
     ///
     /// @param name the cache key within this kind
     <R> R cached(Object name, Supplier<R> compute) {
-        return store.cache().get(List.of(person, kind, name), this::newest, compute);
+        return store.cache().get(person, List.of(kind, name), this::newest, compute);
     }
 
     /// Also finds removed entries.
@@ -152,7 +152,7 @@ public final class JournalEntries<T> {
 
     /// The newest row's sequence number.
     public long newest() {
-        return store.cache().get(List.of(person, kind), () -> aggregate("coalesce(max(n), 0)"));
+        return store.cache().get(person, kind, () -> aggregate("coalesce(max(n), 0)"));
     }
 
     /// The number of rows. Unlike [#newest], it survives a move to another computer.

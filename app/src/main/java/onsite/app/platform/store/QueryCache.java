@@ -7,11 +7,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/// Caches query results until the next commit. Thread-safe.
+/// Caches each person's query results until the next commit. Thread-safe.
 final class QueryCache {
     private final Supplier<OptionalLong> commits;
     private final BooleanSupplier isWriting;
-    private final Map<Object, SingleEntryCache<Object>> memos = new ConcurrentHashMap<>();
+    private final RecentPeopleCache<Map<Object, SingleEntryCache<Object>>> memos =
+            new RecentPeopleCache<>(_ -> new ConcurrentHashMap<>());
 
     /// @param commits changes with every commit of any process; empty if the database can't tell
     /// @param isWriting whether this thread is in a transaction, and may see uncommitted rows
@@ -21,24 +22,24 @@ final class QueryCache {
     }
 
     /// @param name the cache key; the same key always goes with the same type
-    <T> T get(List<?> name, Supplier<T> query) {
-        return get(name, Object::new, query);
+    <T> T get(PersonId person, Object name, Supplier<T> query) {
+        return get(person, name, Object::new, query);
     }
 
     /// Keeps the result beyond a commit, if the stamp is still the same then.
     ///
     /// @param stamp a cheap query whose value changes whenever the result may
     @SuppressWarnings("unchecked")
-    <T> T get(List<?> name, Supplier<Object> stamp, Supplier<T> query) {
+    <T> T get(PersonId person, Object name, Supplier<Object> stamp, Supplier<T> query) {
         if (isWriting.getAsBoolean()) {
             return query.get();
         }
         OptionalLong now = commits.get();
-        Object key = now.isPresent() ? memo(List.of(name, "stamp")).get(now, stamp) : stamp.get();
-        return (T) memo(name).get(key, query::get);
+        Object key = now.isPresent() ? memo(person, List.of(name, "stamp")).get(now, stamp) : stamp.get();
+        return (T) memo(person, name).get(key, query::get);
     }
 
-    private SingleEntryCache<Object> memo(Object name) {
-        return memos.computeIfAbsent(name, _ -> new SingleEntryCache<>());
+    private SingleEntryCache<Object> memo(PersonId person, Object name) {
+        return memos.of(person).computeIfAbsent(name, _ -> new SingleEntryCache<>());
     }
 }

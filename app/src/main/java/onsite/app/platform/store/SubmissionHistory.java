@@ -66,7 +66,8 @@ public final class SubmissionHistory {
         var undone = store.journal(person).entries(JournalEntryKind.UNDONE);
         return store.cache()
                 .get(
-                        List.of(person, "standings"),
+                        person,
+                        "standings",
                         () -> List.of(progress(), retractions.newest(), undone.newest()),
                         () -> List.copyOf(readStandings()));
     }
