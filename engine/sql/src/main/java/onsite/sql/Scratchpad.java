@@ -18,6 +18,7 @@ record Scratchpad(SqlExercise exercise, Session session) {
     private static final int TITLE_MAX = 80;
 
     /// A submission's definitions come before the statements, and its query or transaction after them.
+    /// While the editor has no statement, the scratchpad runs alone.
     Finding run(Script script, String input) throws IOException {
         Kind kind = exercise.settings().kind();
         var values = new LinkedHashMap<>(exercise.example().database().parameters());
@@ -27,22 +28,17 @@ record Scratchpad(SqlExercise exercise, Session session) {
         if (statements.size() > STATEMENTS_MAX) {
             throw new RejectedException("Run at most " + STATEMENTS_MAX + " statements at once.");
         }
-        script.requireForm(kind);
+        boolean hasSubmission = !script.statements().isEmpty();
+        if (hasSubmission || statements.isEmpty()) {
+            script.requireForm(kind);
+        }
         if (kind == Kind.SPEED) {
             session.useLargeTables();
         } else {
             session.apply(exercise.example().database().inserts()).required();
         }
-        if (kind == Kind.SCHEMA || kind == Kind.RACE) {
-            if (kind == Kind.SCHEMA) {
-                session.defineSchema(script);
-            } else {
-                statements.addAll(RaceTrial.body(script));
-            }
-            statements.addAll(Statement.split(exercise.settings().observe()));
-        } else {
-            session.define(script, script.indexes());
-            statements.add(script.query());
+        if (hasSubmission) {
+            statements.addAll(install(script, kind));
         }
         List<Outcome> outcomes = session.run(statements.stream()
                 .map(it -> new Call(it.bound(parameters), it.returnsRows()))
@@ -51,7 +47,7 @@ record Scratchpad(SqlExercise exercise, Session session) {
         for (int at = 0; at < outcomes.size(); at++) {
             Statement statement = statements.get(at);
             String last = exercise.settings().observe().isEmpty() ? "Your query" : "In the end";
-            String title = at == outcomes.size() - 1
+            String title = hasSubmission && at == outcomes.size() - 1
                     ? last
                     : HumanFormat.truncate(HumanFormat.oneLine(statement.text()), TITLE_MAX);
             Outcome outcome = outcomes.get(at);
@@ -68,5 +64,23 @@ record Scratchpad(SqlExercise exercise, Session session) {
         String sentence =
                 failed == 0 ? "The next run starts fresh." : HumanFormat.count(failed, "statement") + " failed.";
         return Finding.accepted(1, sentence, exhibits);
+    }
+
+    /// Runs a submission's definitions.
+    ///
+    /// @return what runs after the scratchpad's statements
+    private List<Statement> install(Script script, Kind kind) throws IOException {
+        if (kind == Kind.QUERY || kind == Kind.SPEED) {
+            session.define(script, script.indexes());
+            return List.of(script.query());
+        }
+        List<Statement> rest = new ArrayList<>();
+        if (kind == Kind.SCHEMA) {
+            session.defineSchema(script);
+        } else {
+            rest.addAll(RaceTrial.body(script));
+        }
+        rest.addAll(Statement.split(exercise.settings().observe()));
+        return rest;
     }
 }

@@ -53,6 +53,16 @@ final class SqlGraderTest {
                 .contains("guests\n1", "Your query\nno rows");
     }
 
+    @Tag("long")
+    @ParameterizedTest
+    @ValueSource(strings = {QUERY, SPEED, SCHEMA, RACE})
+    void theScratchpadRunsWhileTheEditorHasOnlyAComment(String exercise) throws Exception {
+        assertThat(story(judge.scratch(exercise, "-- nothing yet", "select 41+1 as answer;")))
+                .startsWith("AC")
+                .contains("answer\n42")
+                .doesNotContain("Your query", "In the end");
+    }
+
     @Test
     void everyLetterHasACaseAndTextSortsByCodePoint() throws Exception {
         String query =
