@@ -137,4 +137,25 @@ class OwnCardsTest {
                 .asString()
                 .startsWith("sandbox; default-src 'none'");
     }
+
+    @Test
+    void searchHasPagesAndForgetsWhatWasEditedAway() throws Exception {
+        importing(
+                IntStream.range(0, 120).mapToObj(i -> "Zebra " + i + "?\tYes\n").collect(Collectors.joining()));
+        assertThat(api.get("/search?q=zebra").body())
+                .contains("120 results", " 49?", "page-in-cards=2#in-cards")
+                .doesNotContain(" 50?");
+        assertThat(api.get("/search?q=zebra&page-in-cards=3").body())
+                .contains(" 119?", "Page 3 of 3")
+                .doesNotContain(" 99?");
+
+        String card = find("/cards", "action=\"(/cards/\\w+)\"");
+        String start = "word ".repeat(50);
+        api.form(card, Map.of("question", start + "okapi", "answer", "Yes"));
+        assertThat(api.get("/search?q=okapi").body()).contains("1 result");
+        String seen = find(card, "name=\"seen\" value=\"([^\"]*)\"");
+        api.form(card, Map.of("question", start + "quagga", "answer", "Yes", "seen", seen));
+        assertThat(api.get("/search?q=quagga").body()).contains("1 result");
+        assertThat(api.get("/search?q=okapi").body()).contains("No results");
+    }
 }

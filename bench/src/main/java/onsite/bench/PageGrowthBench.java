@@ -50,7 +50,7 @@ final class PageGrowthBench {
 
     private void grade() throws IOException, InterruptedException {
         String seen = String.valueOf(GeneratedJournal.REVIEWS_A_CARD);
-        onsite.form("/review", Map.of("card", GeneratedJournal.cardId(graded++), "rating", "good", "seen", seen));
+        onsite.form("/review", Map.of("card", GeneratedJournal.cardId(graded++), "rating", "3", "seen", seen));
     }
 
     private void visit(String row, String page, long began) throws IOException, InterruptedException {

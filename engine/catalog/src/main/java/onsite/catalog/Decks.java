@@ -36,6 +36,10 @@ public record Decks(SortedMap<Slug, Deck> decks, List<Diagnostic> diagnostics) {
                 .toList();
     }
 
+    public int cardCount() {
+        return decks.values().stream().mapToInt(deck -> deck.cards().size()).sum();
+    }
+
     public Optional<Card> card(Slug id) {
         return cards().stream().filter(card -> card.id().equals(id)).findFirst();
     }

@@ -69,14 +69,18 @@
     @endif
     <div class="folds">
       @if(!view.ended().isEmpty())
+      !{int firstDue = view.ended().stream().map(each -> each.due().isEmpty()).toList().indexOf(false);}
+      !{var ended = chrome.paging().page(view.ended(), "/applications#closed", Math.max(0, firstDue));}
       @template.platform.web.fold(
+          id = "closed",
           title = "Closed applications",
           note = String.valueOf(view.ended().size()),
-          open = view.ended().stream().anyMatch(each -> !each.due().isEmpty()),
+          open = firstDue >= 0 || ended.requested(),
           content = @`
-      <ul class="inside shortcuts">@for(var each : view.ended())
+      <ul class="inside shortcuts">@for(var each : ended.items())
         <li><a href="/applications/${each.id()}">${each.company()}</a> <span>@if(!each.due().isEmpty())<b>${each.due()} today.</b> @endif${each.how()}, ${each.when()}</span></li>
-      @endfor</ul>`)
+      @endfor</ul>
+      @template.platform.web.pager(links = ended.links(), name = "Closed applications")`)
       @endif
       @if(!view.odds().isEmpty())
       @template.platform.web.fold(title = "Your odds so far", content = @`

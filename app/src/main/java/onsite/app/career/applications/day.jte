@@ -38,7 +38,8 @@
   <aside aria-labelledby="wins">
     <div class="list-head"><h2 id="wins">Your wins</h2></div>
     @if(view.wins().isEmpty())<p class="muted">No wins yet. Write down one a week, and read them on the morning of your interview.</p>@endif
-    <ul class="notes">@for(var noted : view.wins())
+    !{var wins = chrome.paging().page(view.wins(), "/day#wins");}
+    <ul class="notes">@for(var noted : wins.items())
       <li>
         <p>${noted.text()} <time datetime="${noted.at().iso()}" title="${noted.at().exact()}" class="hint-line nowrap">${noted.at().words()}</time></p>
         <form method="post" action="/day/wins/${noted.id()}/strike">
@@ -46,6 +47,7 @@
         </form>
       </li>
     @endfor</ul>
+    @template.platform.web.pager(links = wins.links(), name = "Your wins")
     <form method="post" action="/day/wins" class="fields">
       @template.platform.web.field(form = view.win(), name = "text", label = view.question(), length = 500)
       <p><button>Add a win</button></p>

@@ -45,11 +45,13 @@
   <div>
     @if(!view.past().isEmpty())
     <div class="list-head"><h2>Your negotiations</h2></div>
-    <ul class="tasks">@for(var past : view.past())
+    !{var calls = chrome.paging().page(view.past(), "/negotiation");}
+    <ul class="tasks">@for(var past : calls.items())
       <li>
         <a href="/negotiation/${past.id()}"><span class="name">${past.company()}</span> <small>with ${past.person()}, <time datetime="${past.at().iso()}" title="${past.at().exact()}">${past.at().words()}</time></small><span class="time">${past.result()}</span></a>
       </li>
     @endfor</ul>
+    @template.platform.web.pager(links = calls.links(), name = "Your negotiations")
     @endif
     <div class="folds">
       @template.platform.web.fold(title = "Use your own offer", open = !own.values().isEmpty() || own.hasComplaints(), content = @`

@@ -19,6 +19,7 @@ import onsite.app.platform.submissions.SubmissionHistoryView;
 import onsite.app.platform.submissions.SubmissionResultView;
 import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.Html;
+import onsite.app.platform.web.Page;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.app.platform.web.Routes;
 import onsite.exercise.ExerciseId;
@@ -77,7 +78,11 @@ public record SubmissionHistoryPages(AppContext app) implements Routes {
                 : rows.isEmpty()
                         ? user.next().among(List.of(ExerciseId.PROBLEM))
                         : user.next().now();
-        var view = new SubmissionHistoryView(exercise.map(each -> named(user, each)), rows, older, next);
+        var view = new SubmissionHistoryView(
+                exercise.map(each -> named(user, each)),
+                rows,
+                Page.Links.forward(before.map(_ -> address), older),
+                next);
         String title =
                 view.exercise().map(each -> "Submissions for " + each.name()).orElse("Submissions");
         app.show(context, "exercises/coding/submissions", title, Section.PROGRESS, view);

@@ -25,9 +25,7 @@
     @endfor
     @endif
   </div>
-  @if(view.older().isPresent())
-  <p class="last"><a class="button" href="${view.older().get()}">Older</a></p>
-  @endif
+  @template.platform.web.pager(links = view.pages(), name = "Submissions")
   @endif
 </div>
 `)

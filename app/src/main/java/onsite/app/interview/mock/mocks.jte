@@ -55,7 +55,14 @@
   <section class="whole" id="debriefs" aria-labelledby="past">
     <div class="list-head"><h2 id="past">Your debriefs</h2><a href="/negotiation">Negotiations</a></div>
     @template.interview.mock.past(lines = view.recent())
-    @if(!view.older().isEmpty())<details class="more"><summary>${view.older().size()} older</summary>@template.interview.mock.past(lines = view.older())</details>@endif
+    @if(!view.older().isEmpty())
+    !{var older = chrome.paging().page(view.older(), "/mocks#older");}
+    <details class="more" id="older" open="${older.requested()}">
+      <summary>${older.total()} older</summary>
+      @template.interview.mock.past(lines = older.items())
+      @template.platform.web.pager(links = older.links(), name = "Your debriefs")
+    </details>
+    @endif
   </section>
   @endif
   <section class="whole" id="companies" aria-labelledby="companies-title">

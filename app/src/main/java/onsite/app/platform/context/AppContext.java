@@ -162,17 +162,8 @@ public record AppContext(
 
     /// Responds with a page, as [Templates#show] does. An exercise's own page gets its star and note.
     public void show(Context context, String template, String title, Section section, Object view) {
-        Optional<ExerciseId> shown =
-                section == Section.PRACTICE ? ExerciseRegistry.idAt(context.path()) : Optional.empty();
-        if (shown.isPresent()) {
-            UserContext user = user(context);
-            user.exercises()
-                    .find(shown.get())
-                    .flatMap(exercise -> user.notebook().panel(exercise.id()))
-                    .ifPresent(panel -> panel.showOn(context));
-        }
         if (section == Section.PRACTICE || section == Section.MOCK) {
-            offerTutor(context);
+            addExercisePanels(context, section);
         }
         templates.show(
                 context,
@@ -184,14 +175,18 @@ public record AppContext(
     }
 
     /// The tutor is also on the pages below an exercise's own, such as a debrief.
-    private void offerTutor(Context context) {
+    private void addExercisePanels(Context context, Section section) {
         Optional<ExerciseId> id = ExerciseRegistry.idAt(context.path().replaceFirst("^(/[^/]+/[^/]+)/.*", "$1"));
         if (id.isEmpty()) {
             return;
         }
         UserContext user = user(context);
-        if (user.exercises().find(id.get()).isPresent() && !user.withholdsAnswer(id.get())) {
-            new TutorLink(id.get()).showOn(context);
+        if (user.exercises().find(id.get()).isEmpty() || user.withholdsAnswer(id.get())) {
+            return;
+        }
+        new TutorLink(id.get()).showOn(context);
+        if (section == Section.PRACTICE && ExerciseRegistry.idAt(context.path()).isPresent()) {
+            user.notebook().panel(id.get()).ifPresent(panel -> panel.showOn(context));
         }
     }
 

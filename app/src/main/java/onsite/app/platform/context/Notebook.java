@@ -46,7 +46,7 @@ public record Notebook(UserContext user) {
         Map<String, String> stored = new HashMap<>();
         notes().current().forEach(entry -> stored.put(entry.id(), entry.body().markdown()));
         Map<ExerciseId, String> visible = new LinkedHashMap<>();
-        for (ExerciseInfo exercise : user.exercises().all().toList()) {
+        for (ExerciseInfo exercise : user.exercises().inOrder(stored.keySet())) {
             String note = stored.get(exercise.id().text());
             if (note != null && !user.withholdsAnswer(exercise.id())) {
                 visible.put(exercise.id(), note);

@@ -64,9 +64,14 @@ public final class CardMarkup {
     /// The start of a text as one line, without markup.
     public static String line(String markdown, int charactersMax) {
         String start = markdown.substring(0, Math.min(markdown.length(), START_CHARACTERS));
-        Element body = Jsoup.parseBodyFragment(html(start, "$2", "$2")).body();
+        return TextLayout.cut(text(start), charactersMax);
+    }
+
+    /// A whole text as one line, without markup.
+    static String text(String markdown) {
+        Element body = Jsoup.parseBodyFragment(html(markdown, "$2", "$2")).body();
         body.select("img").after(" (picture) ");
-        return TextLayout.cut(body.text().replaceAll("[\\h\\v\\p{Cc}]+", " "), charactersMax);
+        return body.text().replaceAll("[\\h\\v\\p{Cc}]+", " ");
     }
 
     /// @param inline the replacement for a formula within a line

@@ -2,6 +2,7 @@ package onsite.app.platform.practice;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -13,9 +14,12 @@ import onsite.app.platform.store.CustomCard;
 import onsite.app.platform.store.Journal;
 import onsite.app.platform.store.JournalEntry;
 import onsite.app.platform.store.JournalEntryKind;
+import onsite.app.platform.store.SingleEntryCache;
 import onsite.catalog.Decks;
 import onsite.exercise.Card;
 import onsite.exercise.Deck;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
 import onsite.exercise.Slug;
 
 /// The cards that the candidate wrote or imported, as decks.
@@ -25,7 +29,14 @@ public final class CustomCardDeck {
 
     private static final List<String> TOPICS = List.of("own");
 
+    public record CardInDeck(Card card, String deckName) {}
+
     private CustomCardDeck() {}
+
+    /// Whether the candidate wrote or imported this card. Every built-in card has a topic.
+    public static boolean isOwn(ExerciseInfo exercise) {
+        return exercise.id().is(ExerciseId.CARD) && exercise.topics().isEmpty();
+    }
 
     static boolean isOwn(Card card) {
         return card.topics().equals(TOPICS);
@@ -72,14 +83,30 @@ public final class CustomCardDeck {
         return decks.stream().sorted(Comparator.comparing(Deck::id)).toList();
     }
 
-    /// Onsite's decks, and those that the candidate studies.
+    /// Onsite's decks, and those that the candidate studies. It's the same instance until a card or a deck changes.
     public static Decks with(Decks decks, Journal journal) {
-        return joined(decks, active(journal));
+        SingleEntryCache<Decks> joined = journal.cards().cached("joined", SingleEntryCache::new);
+        return joined.of(decks, _ -> joined(decks, active(journal)));
     }
 
     /// Onsite's decks, and all of the candidate's.
     public static Decks withPaused(Decks decks, Journal journal) {
         return joined(decks, all(journal));
+    }
+
+    /// Finds a card, even if its deck is paused.
+    public static Optional<CardInDeck> find(Decks decks, Journal journal, Slug id) {
+        SingleEntryCache<Map<Slug, CardInDeck>> byId = journal.cards().cached("by id", SingleEntryCache::new);
+        return Optional.ofNullable(
+                byId.of(decks, _ -> byId(withPaused(decks, journal))).get(id));
+    }
+
+    private static Map<Slug, CardInDeck> byId(Decks decks) {
+        Map<Slug, CardInDeck> byId = new HashMap<>();
+        for (Deck deck : decks.decks().values()) {
+            deck.cards().forEach(card -> byId.putIfAbsent(card.id(), new CardInDeck(card, deck.name())));
+        }
+        return byId;
     }
 
     private static Decks joined(Decks decks, List<Deck> own) {

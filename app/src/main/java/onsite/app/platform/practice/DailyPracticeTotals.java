@@ -43,6 +43,16 @@ public record DailyPracticeTotals(int reviews, int recalled, int submissions, in
                 minutes + more.minutes);
     }
 
+    DailyPracticeTotals times(int factor) {
+        return new DailyPracticeTotals(
+                reviews * factor,
+                recalled * factor,
+                submissions * factor,
+                others * factor,
+                millis * factor,
+                minutes * factor);
+    }
+
     /// Cards and exercises together, rounded up.
     public int minutesInAll() {
         return minutes + (int) Math.ceilDiv(millis, 60_000);

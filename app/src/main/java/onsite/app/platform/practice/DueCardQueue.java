@@ -2,14 +2,10 @@ package onsite.app.platform.practice;
 
 import java.time.Instant;
 import java.time.LocalDate;
-import java.time.ZoneId;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import onsite.catalog.Decks;
 import onsite.coach.memory.StudyDay;
 import onsite.coach.plan.Planner;
@@ -44,54 +40,34 @@ public record DueCardQueue(
         exercises = List.copyOf(exercises);
     }
 
+    /// Returns the same instance while nothing changes.
     public static DueCardQueue of(PracticeSnapshot remembered, Decks decks, PracticeHistory practice, Instant now) {
-        ZoneId zone = practice.zone();
-        LocalDate today = StudyDay.of(now, zone);
-        List<Card> due = new ArrayList<>();
-        List<Card> fresh = new ArrayList<>();
-        List<Instant> later = new ArrayList<>();
-        for (Card card : decks.cards()) {
-            Optional<Instant> dueAt = remembered.of(ExerciseId.card(card.id())).map(known -> known.dueAt(zone));
-            if (dueAt.isEmpty()) {
-                fresh.add(card);
-            } else if (!dueAt.get().isAfter(now)) {
-                due.add(card);
-            } else {
-                later.add(dueAt.get());
-            }
-        }
-        due.sort(Comparator.comparing((Card card) -> remembered
-                .of(ExerciseId.card(card.id()))
-                .map(seen -> seen.memory().due())
-                .orElse(Instant.EPOCH)));
-        long begunToday = remembered.all(ExerciseId.CARD).stream()
-                .filter(card -> card.firstDay().equals(today))
+        return practice.reviewQueues().queue(remembered, decks, practice, now);
+    }
+
+    static DueCardQueue read(ReviewIndex index, PracticeHistory practice, Instant now) {
+        LocalDate today = StudyDay.of(now, practice.zone());
+        List<ReviewIndex.Review> due = index.dueCards(now);
+        int answered = index.lastAnsweredOn(today);
+        long repeats = due.stream()
+                .filter(review -> review.state().day().equals(today))
                 .count();
+        int room = Math.max(0, NEW_A_DAY - index.firstAnsweredOn(today));
+        long plannedRoom = plannedCards(practice, today) - (answered + due.size() - repeats);
         Function<ExerciseId, Optional<ExerciseInfo>> finder =
                 practice.exercises().finder();
-        Set<ExerciseId> answered = remembered.all(ExerciseId.CARD).stream()
-                .filter(card -> card.day().equals(today))
-                .map(ExerciseReviewState::exercise)
-                .collect(Collectors.toSet());
-        long repeats = due.stream()
-                .filter(card -> answered.contains(ExerciseId.card(card.id())))
-                .count();
-        int room = (int) Math.max(0, NEW_A_DAY - begunToday);
-        long plannedRoom = plannedCards(practice, today) - (answered.size() + due.size() - repeats);
+        List<ExerciseReviewState> exercises = index.dueExercises(now)
+                .filter(known -> finder.apply(known.exercise()).isPresent())
+                .sorted(Comparator.comparing(
+                                (ExerciseReviewState known) -> !known.exercise().is(ExerciseId.PROBLEM))
+                        .thenComparing(known -> known.memory().due()))
+                .toList();
         return new DueCardQueue(
-                due,
-                within(plannedRoom, fresh.subList(0, Math.min(room, fresh.size()))),
-                later.stream().min(Comparator.naturalOrder()),
-                remembered.exercises().values().stream()
-                        .filter(known -> !known.exercise().is(ExerciseId.CARD))
-                        .filter(known -> !known.last().wasImported()) // only a plan can pace hundreds of them
-                        .filter(known -> !known.dueAt(zone).isAfter(now))
-                        .filter(known -> finder.apply(known.exercise()).isPresent())
-                        .sorted(Comparator.comparing((ExerciseReviewState known) ->
-                                        !known.exercise().is(ExerciseId.PROBLEM))
-                                .thenComparing(known -> known.memory().due()))
-                        .toList(),
-                answered.size(),
+                due.stream().map(index::card).toList(),
+                within(plannedRoom, index.unseen(room)),
+                index.nextCardAfter(now),
+                exercises,
+                answered,
                 (int) repeats);
     }
 

@@ -66,6 +66,7 @@ public final class ExerciseRegistry {
     private final Map<String, SingleEntryCache<Map<ExerciseId, ExerciseInfo>>> indexes = new ConcurrentHashMap<>();
 
     private final SingleEntryCache<Set<ExerciseId>> objectQuestions = new SingleEntryCache<>();
+    private final Map<String, SingleEntryCache<?>> derived = new ConcurrentHashMap<>();
 
     public ExerciseRegistry(List<ExercisesOfType> types) {
         this.types = List.copyOf(types);
@@ -95,6 +96,47 @@ public final class ExerciseRegistry {
                 : new ExerciseRegistry(types.stream()
                         .map(collection -> collection.in(known, kept))
                         .toList());
+    }
+
+    /// Whether the user added the exercise.
+    public static boolean isOwn(ExerciseInfo exercise) {
+        return ADDED.contains(exercise.id().kind()) || CustomCardDeck.isOwn(exercise);
+    }
+
+    /// Everything but the user's own cards, of which there can be 100,000.
+    public ExerciseRegistry withoutOwnCards() {
+        return cached(
+                "without own cards",
+                _ -> new ExerciseRegistry(types.stream()
+                        .map(type -> type.filter(each -> !CustomCardDeck.isOwn(each)))
+                        .toList()));
+    }
+
+    /// Caches a value derived from the exercises alone, until the user adds, edits or removes one.
+    ///
+    /// @param name the cache key; the same key always goes with the same type
+    /// @param compute gets the outdated value, if there is one
+    @SuppressWarnings("unchecked")
+    public <T> T cached(String name, Function<Optional<T>, T> compute) {
+        List<Object> version = types.stream()
+                .filter(type -> ADDED.contains(type.kind()) || type.kind().equals(ExerciseId.CARD))
+                .map(type -> SingleEntryCache.identity(type.exercises().get()))
+                .toList();
+        var cache = (SingleEntryCache<T>) derived.computeIfAbsent(name, _ -> new SingleEntryCache<T>());
+        return cache.get(version, () -> compute.apply(cache.previous()));
+    }
+
+    /// The exercises that have these ids, in the order of [#all].
+    ///
+    /// @param ids as [ExerciseId#text]
+    public List<ExerciseInfo> inOrder(Set<String> ids) {
+        if (ids.isEmpty()) {
+            return List.of();
+        }
+        SingleEntryCache<List<ExerciseInfo>> found = cached("in order", _ -> new SingleEntryCache<>());
+        return found.get(
+                Set.copyOf(ids),
+                () -> all().filter(each -> ids.contains(each.id().text())).toList());
     }
 
     /// The built-in exercises, without those that users added, and without questions that have a hands-on version.

@@ -37,9 +37,11 @@ public record ExercisesOfType(
 
     /// Only the exercises that are available in one of these languages, and those that are `kept`.
     ExercisesOfType in(Collection<Language> known, Predicate<ExerciseId> kept) {
-        List<ExerciseInfo> left = exercises.get().stream()
-                .filter(each -> each.suits(known) || kept.test(each.id()))
-                .toList();
+        return filter(each -> each.suits(known) || kept.test(each.id()));
+    }
+
+    ExercisesOfType filter(Predicate<ExerciseInfo> keeps) {
+        List<ExerciseInfo> left = exercises.get().stream().filter(keeps).toList();
         return new ExercisesOfType(kind, name, label, showsSubmissions, () -> left, listing);
     }
 

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import onsite.app.platform.web.Tab;
+import onsite.exercise.ExerciseId;
 import onsite.exercise.ExerciseInfo;
 
 /// A section of Practice, with its own tile, tab and list: the exercise types whose [PracticeMenuPlacement]s have the
@@ -35,9 +36,7 @@ public record PracticeArea(List<ExercisesOfType> types) {
 
     /// The nonempty areas.
     public static List<PracticeArea> shown(ExerciseRegistry exercises) {
-        return all(exercises).stream()
-                .filter(area -> !area.exercises().isEmpty())
-                .toList();
+        return all(exercises).stream().filter(area -> area.size() > 0).toList();
     }
 
     /// The tab bar of every page under Practice.
@@ -62,6 +61,14 @@ public record PracticeArea(List<ExercisesOfType> types) {
 
     public List<String> kinds() {
         return types.stream().map(ExercisesOfType::kind).toList();
+    }
+
+    public boolean isCards() {
+        return kinds().contains(ExerciseId.CARD);
+    }
+
+    public int size() {
+        return types.stream().mapToInt(type -> type.exercises().get().size()).sum();
     }
 
     public List<ExerciseInfo> exercises() {

@@ -5,6 +5,7 @@ import java.time.InstantSource;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,7 @@ import onsite.app.platform.store.PracticeEntry;
 import onsite.app.platform.store.SingleEntryCache;
 import onsite.app.platform.store.StoreException;
 import onsite.app.platform.store.StoredInterviewTarget;
+import onsite.catalog.Decks;
 import onsite.coach.loop.InterviewSkillArea;
 import onsite.coach.mastery.MasteryEstimator;
 import onsite.coach.mastery.PracticedExercise;
@@ -47,6 +49,7 @@ public final class PracticeHistory {
     private final SubmissionRater ratings;
     private final MockRoundHistory rounds;
     private final PracticeSnapshotCache memories;
+    private final ReviewQueueCache reviewQueues;
     private final ExerciseRegistry exercises;
     private final ReviewScheduler scheduler;
     private final ZoneId zone;
@@ -76,6 +79,7 @@ public final class PracticeHistory {
                 scheduler,
                 () -> journal.zones().itinerary(zone),
                 clock);
+        this.reviewQueues = new ReviewQueueCache(zone);
         this.scheduler = scheduler;
         this.zone = zone;
         this.clock = clock;
@@ -97,6 +101,15 @@ public final class PracticeHistory {
     /// Mock rounds that are over.
     public MockRoundHistory rounds() {
         return rounds;
+    }
+
+    ReviewQueueCache reviewQueues() {
+        return reviewQueues;
+    }
+
+    /// @param decks from [CustomCardDeck#with]
+    public CardCounts cardCounts(PracticeSnapshot remembered, Decks decks) {
+        return reviewQueues.counts(remembered, decks);
     }
 
     public ZoneId zone() {
@@ -130,7 +143,9 @@ public final class PracticeHistory {
         }
         PracticeSnapshot practiced = memories.now();
         var lessons = journal.entries(JournalEntryKind.LESSON).current();
-        return withLessons.get(List.of(practiced, lessons), () -> practiced.withLessons(lessonDays(lessons)));
+        return withLessons.get(
+                List.of(SingleEntryCache.identity(practiced), lessons),
+                () -> practiced.withLessons(lessonDays(lessons)));
     }
 
     private List<LocalDate> lessonDays(List<JournalEntry<JournalEntryKind.Text>> lessons) {
@@ -182,14 +197,19 @@ public final class PracticeHistory {
     ///
     /// @param startedOn the first day of the plan
     public StudyHistory history(LocalDate startedOn, Instant now) {
+        return history(now().exercises().keySet(), startedOn, now);
+    }
+
+    /// The planner's input, without the finished exercises that it won't ask about.
+    public StudyHistory history(Collection<ExerciseId> planned, LocalDate startedOn, Instant now) {
         PracticeSnapshot remembered = now();
         Map<ExerciseId, Past> past = new HashMap<>();
-        remembered.exercises().forEach((id, known) -> past.put(id, past(known)));
+        planned.forEach(id -> remembered.of(id).ifPresent(known -> past.put(id, past(known))));
         remembered
                 .failed()
                 .forEach((id, day) ->
                         past.merge(id, new Past(day, 0, true), (before, _) -> new Past(day, before.times(), true)));
-        remembered.imported().keySet().forEach(id -> past.computeIfPresent(id, (_, last) -> last.elsewhere()));
+        past.replaceAll((id, last) -> remembered.imported().containsKey(id) ? last.elsewhere() : last);
         Map<LocalDate, Integer> minutes = remembered.days().entrySet().stream()
                 .filter(entry -> entry.getValue().isActive())
                 .collect(Collectors.toMap(Map.Entry::getKey, e -> e.getValue().minutesInAll()));
@@ -231,9 +251,12 @@ public final class PracticeHistory {
     public SortedMap<String, TopicMastery> mastery(
             Function<ExerciseId, Optional<ExerciseReviewState>> counted, Instant now) {
         List<PracticedExercise> practiced = new ArrayList<>();
-        Set<String> topics =
-                exercises.ours().flatMap(exercise -> exercise.topics().stream()).collect(Collectors.toSet());
-        exercises
+        ExerciseRegistry withTopics = exercises.withoutOwnCards();
+        Set<String> topics = withTopics
+                .ours()
+                .flatMap(exercise -> exercise.topics().stream())
+                .collect(Collectors.toSet());
+        withTopics
                 .all()
                 .forEach(exercise -> counted.apply(exercise.id())
                         .map(known -> new PracticedExercise(exercise, known.memory(), known.rating()))

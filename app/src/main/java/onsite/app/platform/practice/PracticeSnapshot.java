@@ -1,7 +1,6 @@
 package onsite.app.platform.practice;
 
 import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -50,26 +49,18 @@ public record PracticeSnapshot(
             List.of(),
             Map.of());
 
-    static PracticeSnapshot of(
+    /// Sums up the exercises other than cards. [#with] adds the rest.
+    static PracticeSnapshot ofAttempts(
             Collection<ExerciseHistory> practiced, Function<ExerciseId, InterviewSkillArea> disciplines) {
-        Map<ExerciseId, ExerciseReviewState> exercises = new HashMap<>();
         Set<ExerciseId> asked = new HashSet<>();
-        Map<LocalDate, DailyPracticeTotals> days = new HashMap<>();
         Map<String, Map<ExerciseId, Integer>> verdicts = new HashMap<>();
         Map<ExerciseId, Integer> unsolved = new HashMap<>();
         Map<ExerciseId, LocalDate> failed = new HashMap<>();
         Map<InterviewSkillArea, Integer> minutes = new EnumMap<>(InterviewSkillArea.class);
-        List<RecallCounter> recall = new ArrayList<>();
         Map<ExerciseId, PracticeEntry> imported = new HashMap<>();
         for (ExerciseHistory each : practiced) {
             ExerciseId id = each.exercise();
-            each.known().ifPresent(known -> exercises.put(id, known));
             each.imported().ifPresent(entry -> imported.put(id, entry));
-            each.days().forEach((day, done) -> days.merge(day, done, DailyPracticeTotals::and));
-            if (id.is(ExerciseId.CARD)) {
-                recall.add(each.recall());
-                continue;
-            }
             int spent = each.days().values().stream()
                     .mapToInt(DailyPracticeTotals::minutes)
                     .sum();
@@ -89,14 +80,14 @@ public record PracticeSnapshot(
             }
         }
         return new PracticeSnapshot(
-                Collections.unmodifiableMap(exercises),
+                Map.of(),
                 Collections.unmodifiableSet(asked),
-                Collections.unmodifiableSortedMap(new TreeMap<>(days)),
+                Collections.emptySortedMap(),
                 Collections.unmodifiableMap(verdicts),
                 Collections.unmodifiableMap(unsolved),
                 Collections.unmodifiableMap(failed),
                 Collections.unmodifiableMap(minutes),
-                RecallCounter.sum(recall),
+                List.of(),
                 Collections.unmodifiableMap(imported));
     }
 
@@ -126,15 +117,22 @@ public record PracticeSnapshot(
     PracticeSnapshot withLessons(List<LocalDate> lessonDays) {
         SortedMap<LocalDate, DailyPracticeTotals> totals = new TreeMap<>(days);
         lessonDays.forEach(day -> totals.merge(day, DailyPracticeTotals.LESSON, DailyPracticeTotals::and));
+        return with(exercises, totals, recall);
+    }
+
+    PracticeSnapshot with(
+            Map<ExerciseId, ExerciseReviewState> states,
+            SortedMap<LocalDate, DailyPracticeTotals> totals,
+            List<RecallByInterval> recalls) {
         return new PracticeSnapshot(
-                exercises,
+                states,
                 asked,
                 Collections.unmodifiableSortedMap(totals),
                 verdicts,
                 unsolved,
                 failed,
                 minutes,
-                recall,
+                recalls,
                 imported);
     }
 }

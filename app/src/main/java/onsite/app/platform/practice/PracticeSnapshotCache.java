@@ -27,7 +27,7 @@ final class PracticeSnapshotCache {
     private static final int MANY = 500;
 
     private final PracticeEntryLog log;
-    private final Function<ExerciseId, InterviewSkillArea> disciplines;
+    private final PracticeTotals totals;
     private final ReviewScheduler cards;
     private final ReviewScheduler others;
     private final Supplier<Itinerary> itineraries;
@@ -37,7 +37,6 @@ final class PracticeSnapshotCache {
     private final Map<String, Cause> latest = new HashMap<>();
 
     private final Map<ExerciseId, List<Cause>> causes = new HashMap<>();
-    private final Map<ExerciseId, ExerciseHistory> exercises = new HashMap<>();
     private PracticeSnapshot remembered = PracticeSnapshot.NOTHING;
     private long read;
     private Instant latestAt = Instant.EPOCH;
@@ -51,7 +50,7 @@ final class PracticeSnapshotCache {
             Supplier<Itinerary> itineraries,
             InstantSource clock) {
         this.log = log;
-        this.disciplines = disciplines;
+        this.totals = new PracticeTotals(disciplines);
         this.cards = scheduler;
         // No learning steps: nobody solves a problem again after ten minutes.
         this.others = scheduler.withoutSteps();
@@ -83,11 +82,10 @@ final class PracticeSnapshotCache {
         }
         if (newest != read || !changed.isEmpty()) {
             // After a server start, every exercise has changed, and the first page is waiting.
-            (changed.size() > MANY ? changed.parallelStream() : changed.stream())
+            List<ExerciseHistory> replayed = (changed.size() > MANY ? changed.parallelStream() : changed.stream())
                     .map(exercise -> practiced(exercise, Set.of(), itinerary))
-                    .toList()
-                    .forEach(each -> exercises.put(each.exercise(), each));
-            remembered = PracticeSnapshot.of(exercises.values(), disciplines);
+                    .toList();
+            remembered = totals.update(replayed);
             read = newest;
         }
         return remembered;

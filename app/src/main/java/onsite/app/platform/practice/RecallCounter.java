@@ -2,7 +2,6 @@ package onsite.app.platform.practice;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 
 /// Counts recalls, bucketed by the days since the previous review. Same-day reviews are learning steps, and don't
@@ -13,9 +12,12 @@ final class RecallCounter {
 
     private static final double A_DAY_MIN = 0.5;
 
+    /// Chances are summed as integers, so that subtracting one leaves no rounding error behind.
+    private static final double CHANCE_SCALE = 1e12;
+
     private final int[] reviews = new int[DAYS.length];
     private final int[] recalled = new int[DAYS.length];
-    private final double[] foreseen = new double[DAYS.length];
+    private final long[] foreseen = new long[DAYS.length];
 
     void add(Duration since, boolean remembered, double chance) {
         double days = since.toMinutes() / (24 * 60.0);
@@ -28,24 +30,26 @@ final class RecallCounter {
         }
         reviews[bucket]++;
         recalled[bucket] += remembered ? 1 : 0;
-        foreseen[bucket] += chance;
+        foreseen[bucket] += Math.round(chance * CHANCE_SCALE);
     }
 
-    /// Sums the tallies, shortest interval first. Omits empty buckets.
-    static List<RecallByInterval> sum(Collection<RecallCounter> tallies) {
+    /// @param sign 1 to add the other's counts, -1 to subtract them
+    void add(RecallCounter other, int sign) {
+        for (int bucket = 0; bucket < DAYS.length; bucket++) {
+            reviews[bucket] += sign * other.reviews[bucket];
+            recalled[bucket] += sign * other.recalled[bucket];
+            foreseen[bucket] += sign * other.foreseen[bucket];
+        }
+    }
+
+    /// Shortest interval first. Omits empty buckets.
+    List<RecallByInterval> byInterval() {
         List<RecallByInterval> sums = new ArrayList<>();
         for (int bucket = 0; bucket < DAYS.length; bucket++) {
-            int count = 0;
-            int right = 0;
-            double chance = 0;
-            for (RecallCounter tally : tallies) {
-                count += tally.reviews[bucket];
-                right += tally.recalled[bucket];
-                chance += tally.foreseen[bucket];
-            }
-            if (count > 0) {
+            if (reviews[bucket] > 0) {
                 int most = bucket + 1 < DAYS.length ? DAYS[bucket + 1] - 1 : Integer.MAX_VALUE;
-                sums.add(new RecallByInterval(DAYS[bucket], most, count, right, chance));
+                sums.add(new RecallByInterval(
+                        DAYS[bucket], most, reviews[bucket], recalled[bucket], foreseen[bucket] / CHANCE_SCALE));
             }
         }
         return sums;

@@ -12,6 +12,9 @@
 /// [ExerciseReviewState] decides when an exercise is due, and [ClockSkewCorrection] corrects for a clock that ran
 /// ahead.
 ///
+/// A daily page shouldn't loop over all cards. [PracticeTotals] and [ReviewIndex] update only what a review
+/// changed, [SearchIndex] finds the user's own exercises, and [ExerciseRegistry#cached] keeps the rest.
+///
 /// An [ExercisesOfType] has the exercises of one type, and a [PracticeArea] the types that share a list.
 @NullMarked
 package onsite.app.platform.practice;

@@ -1,5 +1,6 @@
 package onsite.app.platform.store;
 
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +31,16 @@ public final class SingleEntryCache<V> {
     /// Keys on the identity of `source`, because comparing a long list would cancel the savings.
     public <K> V of(K source, Function<K, V> compute) {
         return get(new Same(source), () -> compute.apply(source));
+    }
+
+    /// A part of a key that equals only the same instance of `source`.
+    public static Object identity(Object source) {
+        return new Same(source);
+    }
+
+    /// The latest result, which may be outdated. The next computation can reuse its unchanged parts.
+    public Optional<V> previous() {
+        return Optional.ofNullable(latest).map(Latest::value);
     }
 
     private record Same(Object source) {

@@ -8,15 +8,15 @@ import java.util.stream.Collectors;
 import onsite.app.platform.practice.Recommendation;
 import onsite.app.platform.store.StoredSubmission;
 import onsite.app.platform.web.FormattedTime;
+import onsite.app.platform.web.Page;
 import onsite.exercise.ExerciseId;
 
 /// The view model of the submission history, newest first.
 ///
 /// @param exercise present if they're all for the same one
-/// @param older the URL of the next page, if there are more
 /// @param next the next step; empty on the page of one exercise
 public record SubmissionHistoryView(
-        Optional<Named> exercise, List<Row> rows, Optional<String> older, Optional<Recommendation> next) {
+        Optional<Named> exercise, List<Row> rows, Page.Links pages, Optional<Recommendation> next) {
 
     public record Named(String address, String name) {}
 

@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 /// @param query the current search, shown in the search field
 /// @param protection without a sandbox, every page shows a prompt or a warning
 /// @param kinds the tabs under Practice, computed only by pages that show them
+/// @param paging for a long list whose items are cheap to build
 public record PageLayout(
         String title,
         Section section,
@@ -21,7 +22,8 @@ public record PageLayout(
         Supplier<List<Tab>> kinds,
         RequestIdentity visitor,
         Optional<NotePanel> note,
-        Optional<TutorLink> tutor) {
+        Optional<TutorLink> tutor,
+        Paging paging) {
 
     public boolean isolated() {
         return protection == SandboxStatus.SANDBOX;

@@ -91,7 +91,8 @@ public final class Templates {
                 kinds,
                 RequestIdentity.of(context),
                 NotePanel.of(context),
-                TutorLink.of(context));
+                TutorLink.of(context),
+                Paging.of(context));
         render(context, template, Map.of("chrome", chrome, "view", view));
     }
 

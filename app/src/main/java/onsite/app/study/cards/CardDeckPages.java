@@ -16,6 +16,7 @@ import onsite.app.platform.store.Journal;
 import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.PageLayout;
+import onsite.app.platform.web.Paging;
 import onsite.app.platform.web.Routes;
 import onsite.exercise.Deck;
 
@@ -66,7 +67,7 @@ public record CardDeckPages(AppContext app) implements Routes {
             }
             default -> throw HttpErrors.unprocessable("No such action", "Choose pause, resume, remove or restore.");
         }
-        context.redirect(PATH, HttpStatus.SEE_OTHER);
+        context.redirect(Paging.of(context).here(PATH), HttpStatus.SEE_OTHER);
     }
 
     private static void picture(UserContext user, Context context) {

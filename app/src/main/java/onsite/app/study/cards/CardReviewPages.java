@@ -23,20 +23,18 @@ import onsite.app.platform.web.Markdown;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.app.platform.web.Routes;
 import onsite.app.platform.web.TutorLink;
-import onsite.catalog.Decks;
 import onsite.catalog.text.ErrorText;
 import onsite.coach.memory.Rating;
 import onsite.coach.memory.ReviewState;
 import onsite.exercise.Card;
-import onsite.exercise.Deck;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Slug;
 
 /// Routes for reviewing flashcards. Works with plain forms; JavaScript adds keyboard shortcuts.
 public record CardReviewPages(AppContext app) implements Routes {
 
-    private Decks decks(UserContext user) {
-        return CustomCardDeck.withPaused(app.decks(), user.journal());
+    private Optional<CustomCardDeck.CardInDeck> find(UserContext user, Slug id) {
+        return CustomCardDeck.find(app.decks(), user.journal(), id);
     }
 
     @Override
@@ -113,11 +111,7 @@ public record CardReviewPages(AppContext app) implements Routes {
     }
 
     private String deckOf(UserContext user, Card card) {
-        return decks(user).decks().values().stream()
-                .filter(deck -> deck.cards().contains(card))
-                .map(Deck::name)
-                .findFirst()
-                .orElse("");
+        return find(user, card.id()).map(CustomCardDeck.CardInDeck::deckName).orElse("");
     }
 
     private static long since(@org.jspecify.annotations.Nullable String text, Instant now) {
@@ -129,7 +123,8 @@ public record CardReviewPages(AppContext app) implements Routes {
     }
 
     private Card card(UserContext user, String id) {
-        Optional<Card> found = Slug.isSlug(id) ? decks(user).card(new Slug(id)) : Optional.empty();
+        Optional<Card> found =
+                Slug.isSlug(id) ? find(user, new Slug(id)).map(CustomCardDeck.CardInDeck::card) : Optional.empty();
         return found.orElseThrow(() -> HttpErrors.notFound(
                 "No such card",
                 "There's no card called "
@@ -161,7 +156,7 @@ public record CardReviewPages(AppContext app) implements Routes {
         Optional<PracticeEntry> last = user.journal().done().lastCard(app.now());
         last.ifPresent(done -> user.journal().done().takeBack(done, app.now()));
         String place = last.map(done -> done.exercise().slug())
-                .filter(id -> decks(user).card(id).isPresent())
+                .filter(id -> find(user, id).isPresent())
                 .map(id -> "/review?card=" + id.text())
                 .orElse("/review");
         context.redirect(place, HttpStatus.SEE_OTHER);

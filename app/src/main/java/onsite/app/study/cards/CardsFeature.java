@@ -1,7 +1,10 @@
 package onsite.app.study.cards;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -35,8 +38,9 @@ public final class CardsFeature implements Feature {
                 ExerciseId.CARD,
                 "Cards",
                 () -> all.of(
-                        own(journal),
-                        own -> Stream.concat(own.stream(), cards.stream()).toList()),
+                        CustomCardDeck.active(journal),
+                        decks -> Stream.concat(own(decks, all.previous().orElse(List.of())), cards.stream())
+                                .toList()),
                 PracticeMenuPlacement.of(
                                 "Cards", 80, "/practice/card", "Review key facts just before you'd forget them.")
                         .linking(
@@ -44,18 +48,18 @@ public final class CardsFeature implements Feature {
                                 new Tab("Your decks", CardDeckPages.PATH)));
     }
 
-    private static List<ExerciseInfo> own(Journal journal) {
-        return journal.cards()
-                .cached(
-                        "exercises",
-                        () -> CustomCardDeck.active(journal).stream()
-                                .flatMap(CardsFeature::own)
-                                .toList());
-    }
-
-    private static Stream<ExerciseInfo> own(Deck deck) {
-        return deck.cards().stream()
-                .map(card -> exercise(card, CustomCardPages.title(card.question()), deck, List.of()));
+    /// @param previous the cards before the last change. A title is slow to render, so theirs are reused
+    private static Stream<ExerciseInfo> own(List<Deck> decks, List<ExerciseInfo> previous) {
+        Map<String, String> titles = new HashMap<>();
+        previous.stream().filter(CustomCardDeck::isOwn).forEach(card -> titles.put(card.text(), card.name()));
+        List<ExerciseInfo> own = new ArrayList<>();
+        for (Deck deck : decks) {
+            for (Card card : deck.cards()) {
+                String title = titles.computeIfAbsent(card.question(), CustomCardPages::title);
+                own.add(exercise(card, title, deck, List.of()));
+            }
+        }
+        return own.stream();
     }
 
     @Override

@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.practice.CardMarkup;
@@ -22,7 +21,9 @@ import onsite.app.platform.web.Form;
 import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.HttpErrorException;
 import onsite.app.platform.web.HttpErrors;
+import onsite.app.platform.web.Page;
 import onsite.app.platform.web.PageLayout.Section;
+import onsite.app.platform.web.Paging;
 import onsite.app.platform.web.Routes;
 
 /// Routes for editing the candidate's own cards, and for exporting all cards to Anki.
@@ -36,20 +37,17 @@ public record CustomCardPages(AppContext app) implements Routes {
     /// @param cards one page, newest first
     /// @param removed a deleted card that can be restored
     /// @param deck the only one in the list; empty for all
-    /// @param page from 1
     public record View(
             String id,
             Form form,
             String seen,
-            List<JournalEntry<CustomCard>> cards,
+            Page<JournalEntry<CustomCard>> cards,
             Optional<JournalEntry<CustomCard>> removed,
-            String deck,
-            int page,
-            int pages) {}
+            String deck) {}
 
-    /// The address of one page of the list.
-    public static String address(String deck, int page) {
-        return FormParams.address(PATH, new TreeMap<>(Map.of("deck", deck, "page", String.valueOf(page)))) + "#yours";
+    /// The address of the list.
+    public static String address(String deck) {
+        return FormParams.address(PATH, Map.of("deck", deck)) + "#yours";
     }
 
     /// A card's name in lists.
@@ -99,20 +97,13 @@ public record CustomCardPages(AppContext app) implements Routes {
         List<JournalEntry<CustomCard>> listed = cards.current().reversed().stream()
                 .filter(card -> deck.isEmpty() || card.body().deckName().equals(deck))
                 .toList();
-        int pages = Math.max(1, Math.ceilDiv(listed.size(), PAGE_SIZE));
-        int page = FormParams.query(context, "page")
-                .filter(number -> number.matches("[0-9]{1,9}"))
-                .map(number -> Math.clamp(Integer.parseInt(number), 1, pages))
-                .orElse(1);
         var view = new View(
                 id,
                 form,
                 FormParams.seen(cards.find(id).map(JournalEntry::at)),
-                listed.subList((page - 1) * PAGE_SIZE, Math.min(page * PAGE_SIZE, listed.size())),
+                Paging.of(context).sized(PAGE_SIZE).page(listed, address(deck)),
                 FormParams.query(context, "removed").flatMap(cards::find).filter(JournalEntry::removed),
-                deck,
-                page,
-                pages);
+                deck);
         app.show(context, "study/cards/own", "Your cards", Section.PRACTICE, view);
     }
 

@@ -9,15 +9,17 @@
     <h1>Your decks</h1>
     <p class="lead">Pause a deck to take it out of your reviews. Onsite keeps your progress.</p>
   </header>
+  !{var decks = chrome.paging().page(view.decks(), "/cards/decks");}
+  !{var removed = chrome.paging().named("removed").page(view.removed(), "/cards/decks#removed");}
   <ul class="notes">
-    @for(var deck : view.decks())
+    @for(var deck : decks.items())
     !{boolean paused = view.paused().contains(deck.name());}
     <li>
       <p>
-        <a href="${CustomCardPages.address(deck.name(), 1)}">${deck.name()}</a>
+        <a href="${CustomCardPages.address(deck.name())}">${deck.name()}</a>
         <span class="muted">${HumanFormat.count(deck.cards().size(), "card")}${paused ? ", paused" : ""}</span>
       </p>
-      <form method="post" action="/cards/decks" class="row">
+      <form method="post" action="${chrome.paging().here("/cards/decks")}" class="row">
         <input type="hidden" name="deck" value="${deck.name()}">
         @if(paused)
         <button name="do" value="resume" aria-label="Resume ${deck.name()}">Resume</button>
@@ -28,7 +30,11 @@
       </form>
     </li>
     @endfor
-    @for(var name : view.removed())
+  </ul>
+  @template.platform.web.pager(links = decks.links(), name = "Your decks")
+  @if(removed.total() > 0)
+  <ul class="notes" id="removed">
+    @for(var name : removed.items())
     <li>
       <p class="muted">Removed “${name}”</p>
       <form method="post" action="/cards/decks">
@@ -38,6 +44,8 @@
     </li>
     @endfor
   </ul>
+  @template.platform.web.pager(links = removed.links(), name = "Removed decks")
+  @endif
   <p class="hint-line">
     @if(view.decks().isEmpty())You have no decks.@endif
     <a href="/cards">Write a card</a> or <a href="/import">import a deck from Anki</a>.

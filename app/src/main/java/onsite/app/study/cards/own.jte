@@ -38,13 +38,13 @@
       @endif
     </div>
   </form>
-  @if(!view.cards().isEmpty())
+  @if(!view.cards().items().isEmpty())
   <section aria-labelledby="yours">
     <div class="list-head">
       <h2 id="yours">${view.deck().isEmpty() ? "Your cards" : view.deck()}</h2>
       <a href="/review">Review now</a>
     </div>
-    <ul class="notes">@for(var card : view.cards())
+    <ul class="notes">@for(var card : view.cards().items())
       !{String title = CustomCardPages.title(card.body().question());}
       <li>
         <p><a href="/cards/${card.id()}">${title}</a></p>
@@ -53,17 +53,7 @@
         </form>
       </li>
     @endfor</ul>
-    @if(view.pages() > 1)
-    <p class="row">
-      @if(view.page() > 1)
-      <a class="button" href="${CustomCardPages.address(view.deck(), view.page() - 1)}">Newer</a>
-      @endif
-      <span class="muted">Page ${view.page()} of ${view.pages()}</span>
-      @if(view.page() < view.pages())
-      <a class="button" href="${CustomCardPages.address(view.deck(), view.page() + 1)}">Older</a>
-      @endif
-    </p>
-    @endif
+    @template.platform.web.pager(links = view.cards().links(), name = "Your cards")
   </section>
   @endif
   <p class="hint-line">

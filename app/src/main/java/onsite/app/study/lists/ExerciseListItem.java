@@ -49,8 +49,9 @@ public record ExerciseListItem(
     }
 
     ExerciseListItem found(ExerciseSearch.Match match, String in) {
-        SearchExcerpt where = match.where().isEmpty() ? text : match.where();
-        return new ExerciseListItem(address, match.name(), where, in, exercise, state, standing, starred, next);
+        SearchExcerpt where = match.where();
+        return new ExerciseListItem(
+                address, match.name(), where.isEmpty() ? text : where, in, exercise, state, standing, starred, next);
     }
 
     ExerciseListItem quoting(SearchExcerpt excerpt) {

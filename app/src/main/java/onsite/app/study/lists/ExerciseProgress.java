@@ -57,30 +57,15 @@ record ExerciseProgress(
                 && running.equals(Optional.of(id.slug().text()));
     }
 
-    int done(List<ExerciseInfo> exercises) {
-        return (int) exercises.stream()
+    /// @param exercises other than cards, which are already counted
+    ListTally tally(List<ExerciseInfo> exercises) {
+        long done = exercises.stream()
                 .filter(each -> state(each.id()) == State.SOLVED)
                 .count();
-    }
-
-    /// Such as `8 of 40`, or `40` if none is done. Runnable systems are never done, so they don't count.
-    String tally(List<ExerciseInfo> exercises) {
-        long total = exercises.stream()
-                .filter(each -> !each.id().is(RunnableSystemListing.KIND))
+        long systems = exercises.stream()
+                .filter(each -> each.id().is(RunnableSystemListing.KIND))
                 .count();
-        int done = done(exercises);
-        return done == 0 ? String.valueOf(exercises.size()) : done + " of " + total;
-    }
-
-    /// The word after a [#tally]. Cards recur, so they're "seen" rather than "done". In a list with runnable
-    /// systems, it names what was counted.
-    String unit(List<ExerciseInfo> exercises) {
-        boolean cards = exercises.stream().anyMatch(each -> each.id().is(ExerciseId.CARD));
-        if (done(exercises) > 0) {
-            boolean systems = exercises.stream().anyMatch(each -> each.id().is(RunnableSystemListing.KIND));
-            return cards ? "seen" : systems ? "designs done" : "done";
-        }
-        return (cards ? "card" : "exercise") + (exercises.size() == 1 ? "" : "s");
+        return new ListTally(exercises.size(), (int) done, (int) systems, false);
     }
 
     ExerciseListItem item(ExerciseInfo exercise, Optional<Recommendation> next) {

@@ -4,11 +4,13 @@ import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import io.javalin.http.HttpStatus;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
+import onsite.app.platform.practice.CardCounts;
 import onsite.app.platform.practice.CustomCardDeck;
 import onsite.app.platform.practice.DueCardQueue;
 import onsite.app.platform.practice.ExerciseRegistry;
@@ -23,6 +25,7 @@ import onsite.app.platform.practice.RunnableSystemListing;
 import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.PageLayout.Section;
+import onsite.app.platform.web.Paging;
 import onsite.app.platform.web.Routes;
 import onsite.exercise.ExerciseId;
 import org.jspecify.annotations.Nullable;
@@ -62,8 +65,9 @@ public final class ListPages implements Routes {
         var standings = ExerciseProgress.of(user, Optional.empty(), running.get(), app.now());
         DueCardQueue cards = DueCardQueue.of(
                 standings.remembered(), CustomCardDeck.with(app.decks(), user.journal()), user.practice(), app.now());
+        CardCounts counts = cardCounts(user, standings);
         List<PracticeHomeView.Tile> tiles = PracticeArea.shown(user.exercises()).stream()
-                .map(area -> PracticeHomeView.Tile.of(area, standings, cards))
+                .map(area -> PracticeHomeView.Tile.of(area, standings, cards, counts))
                 .toList();
         var view = new PracticeHomeView(minutes, steps.within(minutes), tiles);
         app.show(context, "study/lists/practice", "Practice", Section.PRACTICE, view);
@@ -93,13 +97,21 @@ public final class ListPages implements Routes {
         }
         var progress = ExerciseProgress.of(user, query.flatMap(ProblemQuery::language), running.get(), app.now());
 
-        ListView view = ListView.of(
-                area,
-                progress,
-                user.next().among(area.kinds()),
-                query.map(asked -> problems(user, asked)),
-                query.isPresent() ? app.catalog().packageDiagnostics().size() : 0);
+        Map<String, Integer> seenCards =
+                area.isCards() ? cardCounts(user, progress).seenByDeck() : Map.of();
+        List<PracticeArea.Chapter> chapters =
+                user.exercises().cached("chapters of " + area.name(), _ -> area.chapters());
+        ListView view = new ListViewBuilder(area, progress, seenCards, Paging.of(context))
+                .build(
+                        chapters,
+                        user.next().among(area.kinds()),
+                        query.map(asked -> problems(user, asked)),
+                        query.isPresent() ? app.catalog().packageDiagnostics().size() : 0);
         app.show(context, "study/lists/list", view.title(), Section.PRACTICE, view);
+    }
+
+    private CardCounts cardCounts(UserContext user, ExerciseProgress progress) {
+        return user.practice().cardCounts(progress.remembered(), CustomCardDeck.with(app.decks(), user.journal()));
     }
 
     private static ProblemQuery query(Context context) {

@@ -3,11 +3,9 @@ package onsite.app.study.lists;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import io.javalin.http.HttpStatus;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
@@ -24,7 +22,9 @@ import onsite.app.platform.web.Html;
 import onsite.app.platform.web.HttpErrorException;
 import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.Markdown;
+import onsite.app.platform.web.Page;
 import onsite.app.platform.web.PageLayout.Section;
+import onsite.app.platform.web.Paging;
 import onsite.app.platform.web.Routes;
 import onsite.app.study.historyimport.ProblemListReader;
 import onsite.exercise.ExerciseId;
@@ -41,8 +41,8 @@ public record PersonalListPages(AppContext app) implements Routes {
     public record Overview(
             List<ProblemList> lists,
             Optional<StoredInterviewTarget> plan,
-            List<ExerciseListItem> starred,
-            List<Note> notes,
+            Page<ExerciseListItem> starred,
+            Page<Note> notes,
             Optional<JournalEntry<PersonalList>> deleted,
             Form form) {}
 
@@ -63,20 +63,17 @@ public record PersonalListPages(AppContext app) implements Routes {
     }
 
     private void showAll(UserContext user, Context context, Form form) {
-        Set<String> starred = user.notebook().starred();
-        List<Note> notes = new ArrayList<>();
-        user.notebook()
-                .visibleNotes()
-                .forEach((id, markdown) ->
-                        notes.add(new Note(user.exercises().find(id).orElseThrow(), Markdown.render(markdown))));
+        Paging paging = Paging.of(context);
+        List<ExerciseListItem> starred =
+                items(user, user.exercises().inOrder(user.notebook().starred()).stream());
+        Page<Note> notes = paging.named("notes")
+                .page(List.copyOf(user.notebook().visibleNotes().entrySet()), PATH + "#notes")
+                .map(note ->
+                        new Note(user.exercises().find(note.getKey()).orElseThrow(), Markdown.render(note.getValue())));
         var view = new Overview(
                 user.practice().lists(),
                 user.target(),
-                items(
-                        user,
-                        user.exercises()
-                                .all()
-                                .filter(each -> starred.contains(each.id().text()))),
+                paging.named("stars").page(starred, PATH + "#stars"),
                 notes,
                 FormParams.query(context, "deleted")
                         .filter(Slug::isSlug)

@@ -2,12 +2,11 @@ package onsite.app.study.lists;
 
 import java.util.List;
 import java.util.Optional;
+import onsite.app.platform.practice.CardCounts;
 import onsite.app.platform.practice.DueCardQueue;
 import onsite.app.platform.practice.PracticeArea;
 import onsite.app.platform.practice.Recommendation;
 import onsite.app.platform.web.ExerciseThumbnail;
-import onsite.exercise.ExerciseId;
-import onsite.exercise.ExerciseInfo;
 
 /// The view model of the Practice home page.
 ///
@@ -19,17 +18,18 @@ public record PracticeHomeView(int minutes, Optional<Recommendation> next, List<
     /// @param unit of the tally, for screen readers
     public record Tile(
             String name, String address, ExerciseThumbnail sketch, String tally, String unit, String summary) {
-        static Tile of(PracticeArea area, ExerciseProgress standings, DueCardQueue cards) {
-            List<ExerciseInfo> exercises = area.exercises();
-            boolean due = exercises.getFirst().id().is(ExerciseId.CARD)
-                    && !cards.due().isEmpty();
+        static Tile of(PracticeArea area, ExerciseProgress standings, DueCardQueue cards, CardCounts counts) {
+            boolean due = area.isCards() && !cards.due().isEmpty();
+            ListTally tally = area.isCards()
+                    ? ListTally.ofCards(area.size(), counts.seenInActiveDecks())
+                    : standings.tally(area.exercises());
 
             return new Tile(
                     area.name(),
                     area.address(),
                     ExerciseThumbnail.named(area.kinds().getFirst()),
-                    due ? cards.words() : standings.tally(exercises),
-                    due ? "" : standings.unit(exercises),
+                    due ? cards.words() : tally.numbers(),
+                    due ? "" : tally.unit(),
                     area.listing().summary());
         }
     }

@@ -5,6 +5,7 @@ import io.javalin.http.Context;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -30,6 +31,7 @@ import onsite.app.platform.practice.SearchExcerpt;
 import onsite.app.platform.store.SingleEntryCache;
 import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.PageLayout.Section;
+import onsite.app.platform.web.Paging;
 import onsite.app.platform.web.Routes;
 import onsite.app.study.lists.SemanticSearch.Similar;
 import onsite.catalog.snapshot.LoadedContent;
@@ -48,6 +50,7 @@ public final class SearchPages implements Routes {
     private static final String PAGE = "page";
 
     private static final String SIMILAR = "Similar in meaning";
+    private static final String NOTES = "Your notes";
 
     private final AppContext app;
     private final SemanticSearch semanticSearch;
@@ -85,37 +88,57 @@ public final class SearchPages implements Routes {
 
     private void search(UserContext user, Context context) {
         String typed = Objects.requireNonNullElse(context.queryParam("q"), "").strip();
-        List<ExerciseInfo> all = new ArrayList<>(pages.of(app.content()));
-        user.practice().lists().forEach(list -> all.add(page(list)));
+        var exercises = SearchableExercises.of(user.exercises());
+        List<PracticeArea> shown = PracticeArea.shown(user.exercises());
+        List<ExerciseInfo> allPages = pagesOf(user, shown);
         Map<String, String> areas = new LinkedHashMap<>();
-        for (PracticeArea area : PracticeArea.shown(user.exercises())) {
-            all.add(page(area.name(), area.listing().aliases(), "Lists", area.address(), "The whole list", ""));
-            area.listing().links().forEach(link -> all.add(page(link.name(), area.name(), link.address(), "", "")));
-            all.addAll(area.exercises());
-            area.kinds().forEach(kind -> areas.put(kind, area.name()));
-        }
-        List<String> kinds = List.copyOf(areas.keySet());
+        shown.forEach(area -> area.kinds().forEach(kind -> areas.put(kind, area.name())));
         boolean hasWords = typed.codePoints().anyMatch(Character::isLetterOrDigit);
-        List<Found> exact = hasWords ? app.search().find(all.stream(), typed) : List.of();
+        List<Found> exact = hasWords ? exercises.find(app.search(), allPages, typed) : List.of();
         var standings = ExerciseProgress.of(user, Optional.empty(), Optional.empty(), app.now());
         List<ExerciseListItem> notes = inNotes(user, typed, standings);
-        String meant = hasWords && notes.isEmpty() ? meant(all, typed, exact) : typed;
-        List<Found> matches = meant.equals(typed) ? exact : app.search().find(all.stream(), meant);
+        String meant = hasWords && notes.isEmpty() ? meant(exercises, allPages, typed, exact) : typed;
+        List<Found> matches = meant.equals(typed) ? exact : exercises.find(app.search(), allPages, meant);
+        Similar similar = hasWords ? semanticSearch.beside(matches, exercises.corpus(), typed) : Similar.NONE;
 
-        List<ExerciseListItem> items = matches.stream()
-                .sorted(Comparator.comparing(SearchPages::tier)
-                        .thenComparingInt(
-                                found -> kinds.indexOf(found.exercise().id().kind())))
-                .map(found -> item(found, standings, areas))
-                .toList();
-        Similar similar = hasWords ? semanticSearch.beside(matches, exercises(all), typed) : Similar.NONE;
-        Stream<ExerciseListItem> more = similar.exercises().stream()
-                .map(each -> standings.item(each, Optional.empty()).in(SIMILAR));
-        List<ExerciseListItem> shown = Stream.of(notes.stream(), items.stream(), more)
-                .flatMap(each -> each)
-                .toList();
-        var view = new SearchView(typed, meant, shown, similar.partial());
+        var groups = new SearchView.Groups(Paging.of(context), address(typed));
+        groups.add(NOTES, notes, note -> note);
+        grouped(matches, areas).forEach((name, all) -> groups.add(name, all, found -> item(found, standings, areas)));
+        groups.add(
+                SIMILAR,
+                similar.exercises(),
+                each -> standings.item(each, Optional.empty()).in(SIMILAR));
+        var view = new SearchView(typed, meant, groups.toList(), similar.partial());
         app.show(context, "study/lists/search", view.title(), Section.PRACTICE, view);
+    }
+
+    private List<ExerciseInfo> pagesOf(UserContext user, List<PracticeArea> areas) {
+        List<ExerciseInfo> all = new ArrayList<>(pages.of(app.content()));
+        user.practice().lists().forEach(list -> all.add(page(list)));
+        for (PracticeArea area : areas) {
+            all.add(page(area.name(), area.listing().aliases(), "Lists", area.address(), "The whole list", ""));
+            area.listing().links().forEach(link -> all.add(page(link.name(), area.name(), link.address(), "", "")));
+        }
+        return all;
+    }
+
+    /// The results by heading, starting with that of the best one.
+    ///
+    /// @param areas the heading of each exercise type, in tab order
+    private static Map<String, List<Found>> grouped(List<Found> matches, Map<String, String> areas) {
+        Map<String, Integer> tabs = new HashMap<>();
+        areas.keySet().forEach(kind -> tabs.put(kind, tabs.size()));
+        List<Found> ranked = new ArrayList<>(matches);
+        ranked.sort(Comparator.comparing(SearchPages::tier)
+                .thenComparingInt(
+                        found -> tabs.getOrDefault(found.exercise().id().kind(), -1)));
+        Map<String, List<Found>> groups = new LinkedHashMap<>();
+        for (Found found : ranked) {
+            ExerciseInfo exercise = found.exercise();
+            String heading = areas.getOrDefault(exercise.id().kind(), exercise.group());
+            groups.computeIfAbsent(heading, _ -> new ArrayList<>()).add(found);
+        }
+        return groups;
     }
 
     private static List<ExerciseListItem> inNotes(UserContext user, String typed, ExerciseProgress standings) {
@@ -126,13 +149,9 @@ public final class SearchPages implements Routes {
                     .ifPresent(excerpt -> items.add(standings
                             .item(exercise, Optional.empty())
                             .quoting(excerpt)
-                            .in("Your notes")));
+                            .in(NOTES)));
         });
         return items;
-    }
-
-    private static List<ExerciseInfo> exercises(List<ExerciseInfo> all) {
-        return all.stream().filter(each -> !each.id().is(PAGE)).toList();
     }
 
     /// A result's ranking tier; within a tier, results follow the tab order. A card's name is a whole question, so
@@ -147,16 +166,17 @@ public final class SearchPages implements Routes {
 
     /// Corrects clear typos if the query finds nothing. Other words only change if that spells an exercise's whole
     /// name, and the query matches no more than statement text.
-    private String meant(List<ExerciseInfo> all, String typed, List<Found> exact) {
+    private String meant(SearchableExercises exercises, List<ExerciseInfo> allPages, String typed, List<Found> exact) {
         Optional<Rank> found = best(exact);
         if (found.filter(rank -> rank != Rank.IN_TEXT || !typed.contains(" ")).isPresent()) {
             return typed;
         }
-        SpellingCorrector words =
-                spelling.get(all, () -> new SpellingCorrector(all.stream().flatMap(SearchPages::texts)));
+        SpellingCorrector words = exercises.corrector(allPages, spelling);
         return words.guesses(typed).stream()
                 .flatMap(guess ->
-                        best(app.search().find(all.stream(), guess)).map(rank -> Map.entry(guess, rank)).stream())
+                        best(exercises.find(app.search(), allPages, guess))
+                                .map(rank -> Map.entry(guess, rank))
+                                .stream())
                 .filter(guess -> isWholeName(guess.getKey(), guess.getValue())
                         || (found.isEmpty() && words.onlyFixesTypos(typed, guess.getKey())))
                 .min(Map.Entry.comparingByValue())
@@ -172,14 +192,6 @@ public final class SearchPages implements Routes {
         return matches.stream().findFirst().map(found -> found.match().rank());
     }
 
-    private static Stream<String> texts(ExerciseInfo exercise) {
-        return Stream.of(
-                        List.of(exercise.name(), exercise.group(), exercise.question(), exercise.text()),
-                        exercise.aliases(),
-                        exercise.topics())
-                .flatMap(List::stream);
-    }
-
     private static ExerciseListItem item(Found found, ExerciseProgress standings, Map<String, String> areas) {
         ExerciseInfo exercise = found.exercise();
         if (!exercise.id().is(PAGE)) {
@@ -187,12 +199,11 @@ public final class SearchPages implements Routes {
                     .item(exercise, Optional.empty())
                     .found(found.match(), areas.getOrDefault(exercise.id().kind(), ""));
         }
+        SearchExcerpt where = found.match().where();
         return new ExerciseListItem(
                 exercise.link().orElseThrow(),
                 found.match().name(),
-                found.match().where().isEmpty()
-                        ? SearchExcerpt.plain(exercise.question())
-                        : found.match().where(),
+                where.isEmpty() ? SearchExcerpt.plain(exercise.question()) : where,
                 exercise.group(),
                 Optional.empty(),
                 State.NEW,

@@ -1,9 +1,10 @@
 package onsite.app.study.lists;
 
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.function.Function;
+import onsite.app.platform.web.Page;
+import onsite.app.platform.web.Paging;
 import onsite.catalog.text.ErrorText;
 import onsite.exercise.text.HumanFormat;
 
@@ -11,20 +12,48 @@ import onsite.exercise.text.HumanFormat;
 ///
 /// @param typed the user's query
 /// @param meant the corrected query; the same unless a word seemed mistyped
-/// @param items best first
+/// @param groups starting with that of the best result
 /// @param partial whether semantic search hasn't covered all exercises yet
-public record SearchView(String typed, String meant, List<ExerciseListItem> items, boolean partial) {
+public record SearchView(String typed, String meant, List<Group> groups, boolean partial) {
+    /// The results under one heading.
+    public record Group(String id, String name, boolean open, Page<ExerciseListItem> page) {}
+
+    /// Collects the groups, each with its own pages.
+    static final class Groups {
+        private final List<Group> groups = new ArrayList<>();
+        private final Paging paging;
+        private final String address;
+
+        Groups(Paging paging, String address) {
+            this.paging = paging;
+            this.address = address;
+        }
+
+        /// @param item called only for the results on the requested page
+        <T> void add(String name, List<T> results, Function<T, ExerciseListItem> item) {
+            if (results.isEmpty()) {
+                return;
+            }
+            String id = "in-" + ListView.anchor(name);
+            Page<ExerciseListItem> page =
+                    paging.named("page-" + id).page(results, address + "#" + id).map(item);
+            boolean open = groups.isEmpty()
+                    || page.requested()
+                    || !page.items().getFirst().brief();
+            groups.add(new Group(id, name, open, page));
+        }
+
+        List<Group> toList() {
+            return List.copyOf(groups);
+        }
+    }
+
     public String title() {
         if (typed.isEmpty()) {
             return "Search";
         }
-        String count = items.isEmpty() ? "No results" : HumanFormat.count(items.size(), "result");
+        int results = groups.stream().mapToInt(group -> group.page().total()).sum();
+        String count = results == 0 ? "No results" : HumanFormat.count(results, "result");
         return count + " for “" + ErrorText.shortened(meant) + "”";
-    }
-
-    /// The results by kind, starting with the kind of the best one.
-    public Map<String, List<ExerciseListItem>> groups() {
-        return items.stream()
-                .collect(Collectors.groupingBy(ExerciseListItem::kind, LinkedHashMap::new, Collectors.toList()));
     }
 }

@@ -3,12 +3,15 @@ package onsite.app.study.lists;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import onsite.app.platform.practice.ExerciseRegistry;
 import onsite.app.platform.practice.ExerciseSearch.Found;
 import onsite.app.platform.practice.ExerciseSearch.Rank;
 import onsite.exercise.ExerciseInfo;
@@ -35,13 +38,30 @@ final class SemanticSearch {
     private final ModelStore models;
     private final Executor background;
 
-    /// Keyed by the text from [#about]. The embedder's own cache would evict them on a busy group server.
+    /// Of built-in exercises, keyed by the text from [#about]. The embedder's own cache would evict them on a busy
+    /// group server.
     private final Map<String, float[]> vectors = new ConcurrentHashMap<>();
 
     /// @param exercises most similar first
     /// @param partial whether some exercises weren't compared, because they aren't embedded yet
     record Similar(List<ExerciseInfo> exercises, boolean partial) {
         static final Similar NONE = new Similar(List.of(), false);
+    }
+
+    /// The exercises that one user can find, and the vectors of their own.
+    static final class Corpus {
+        private final List<ExerciseInfo> exercises;
+        private final Map<String, float[]> ownVectors;
+        private CountDownLatch embedding = new CountDownLatch(0);
+
+        /// In the order of the exercises; empty until all are embedded.
+        private volatile List<float[]> allVectors = List.of();
+
+        /// @param previous the same user's, before their exercises changed
+        Corpus(List<ExerciseInfo> exercises, Optional<Corpus> previous) {
+            this.exercises = exercises;
+            this.ownVectors = previous.map(corpus -> corpus.ownVectors).orElseGet(ConcurrentHashMap::new);
+        }
     }
 
     SemanticSearch(ModelStore models) {
@@ -62,11 +82,11 @@ final class SemanticSearch {
 
     /// Finds similar exercises to add to the keyword results. Empty without the model, or if the keyword results
     /// are good enough.
-    Similar beside(List<Found> byWords, List<ExerciseInfo> all, String typed) {
+    Similar beside(List<Found> byWords, Corpus corpus, String typed) {
         if (models.find(PretrainedModel.MEANING).isEmpty() || models.loadError().isPresent()) {
             return Similar.NONE;
         }
-        CountDownLatch embedded = prepare(all);
+        CountDownLatch embedded = prepare(corpus);
         if (byWords.size() >= ENOUGH
                 || byWords.stream().anyMatch(found -> found.match().rank() != Rank.IN_TEXT)) {
             return Similar.NONE;
@@ -77,8 +97,8 @@ final class SemanticSearch {
         }
         float[] wanted = models.embedder().orElseThrow().embed(typed);
         List<ExerciseInfo> known = byWords.stream().map(Found::exercise).toList();
-        List<ExerciseInfo> closest = all.stream()
-                .map(each -> Map.entry(each, similarity(wanted, each)))
+        List<ExerciseInfo> closest = IntStream.range(0, corpus.exercises.size())
+                .mapToObj(i -> Map.entry(corpus.exercises.get(i), similarity(wanted, corpus, i)))
                 .filter(each -> each.getValue() >= SIMILAR)
                 .filter(each -> !known.contains(each.getKey()))
                 .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
@@ -89,16 +109,27 @@ final class SemanticSearch {
     }
 
     /// @return a latch that opens when all of them are embedded
-    private CountDownLatch prepare(List<ExerciseInfo> all) {
-        List<ExerciseInfo> missing =
-                all.stream().filter(each -> !vectors.containsKey(about(each))).toList();
-        if (missing.isEmpty()) {
-            return new CountDownLatch(0);
+    private CountDownLatch prepare(Corpus corpus) {
+        synchronized (corpus) {
+            if (corpus.allVectors.isEmpty() && corpus.embedding.getCount() == 0) {
+                List<float[]> known = corpus.exercises.stream()
+                        .flatMap(each -> vector(corpus, each).stream())
+                        .toList();
+                if (known.size() == corpus.exercises.size()) {
+                    corpus.allVectors = known;
+                } else {
+                    corpus.embedding = embedInBackground(corpus);
+                }
+            }
+            return corpus.embedding;
         }
+    }
+
+    private CountDownLatch embedInBackground(Corpus corpus) {
         var embedded = new CountDownLatch(1);
         background.execute(() -> {
             try {
-                models.embedder().ifPresent(embedder -> embed(embedder, missing));
+                models.embedder().ifPresent(embedder -> embed(embedder, corpus));
             } finally {
                 embedded.countDown();
             }
@@ -106,8 +137,16 @@ final class SemanticSearch {
         return embedded;
     }
 
-    private void embed(Embedder embedder, List<ExerciseInfo> exercises) {
-        exercises.forEach(each -> vectors.computeIfAbsent(about(each), embedder::embed));
+    private void embed(Embedder embedder, Corpus corpus) {
+        corpus.exercises.forEach(each -> vectorsFor(corpus, each).computeIfAbsent(about(each), embedder::embed));
+    }
+
+    private Map<String, float[]> vectorsFor(Corpus corpus, ExerciseInfo exercise) {
+        return ExerciseRegistry.isOwn(exercise) ? corpus.ownVectors : vectors;
+    }
+
+    private Optional<float[]> vector(Corpus corpus, ExerciseInfo exercise) {
+        return Optional.ofNullable(vectorsFor(corpus, exercise).get(about(exercise)));
     }
 
     private static boolean await(CountDownLatch embedded) {
@@ -120,9 +159,11 @@ final class SemanticSearch {
     }
 
     /// 0 until the exercise is embedded.
-    private double similarity(float[] wanted, ExerciseInfo exercise) {
-        float[] vector = vectors.get(about(exercise));
-        return vector == null ? 0 : Embedder.similarity(wanted, vector);
+    private double similarity(float[] wanted, Corpus corpus, int position) {
+        List<float[]> all = corpus.allVectors;
+        Optional<float[]> vector =
+                all.isEmpty() ? vector(corpus, corpus.exercises.get(position)) : Optional.of(all.get(position));
+        return vector.map(each -> (double) Embedder.similarity(wanted, each)).orElse(0.0);
     }
 
     private static String about(ExerciseInfo exercise) {

@@ -9,7 +9,7 @@
   @if(view.mistakes() > 0)
   <p class="notice warn">Some problems are missing because their files contain ${view.mistakes() == 1 ? "a mistake" : view.mistakes() + " mistakes"}. <a href="/setup#content">See what to fix</a></p>
   @endif
-  @if(view.area().exercises().isEmpty())
+  @if(view.area().size() == 0)
   @template.platform.web.empty(
       title = "No exercises yet",
       text = "The content folder has none of this kind. Setup shows what Onsite found there.",
@@ -20,22 +20,27 @@
     @if(problems != null)@template.study.lists.filters(list = problems)@endif
     <div id="results">
       <p class="list-links">
-        @if(!view.chapters().isEmpty())<span id="count" class="muted">${view.count()}</span>@endif
+        @if(!view.chapters().items().isEmpty())<span id="count" class="muted">${view.count()}</span>@endif
         @if(view.filtered())<a href="/problems">Clear filters</a>@else@for(var link : view.area().listing().links())<a class="${problems == null ? "button" : null}" href="${link.address()}">${link.name()}</a>@endfor@endif
         @if(problems != null && !problems.rows().isEmpty())<a id="random" href="${problems.query().randomAddress()}" title="Opens one of these problems, preferably one you haven't solved (R)">Random problem</a>@endif
       </p>
       @if(problems != null && !problems.advice().isEmpty())<p class="lead">${problems.advice()}</p>@endif
-      @if(view.filtered() && view.chapters().isEmpty())
+      @if(view.filtered() && view.chapters().items().isEmpty())
       <div id="count">@template.platform.web.empty(title = "No matches", text = "No problem matches all of these filters. Try removing one.")</div>
       @endif
       <div class="folds">
-        @for(var chapter : view.chapters())
+        @for(var chapter : view.chapters().items())
         @template.platform.web.fold(title = chapter.name(), note = chapter.tally(), unit = chapter.unit(), open = chapter.open(), id = chapter.id(), content = @`
-          @if(view.pictures())@template.study.lists.tiles(items = chapter.items())@else@template.study.lists.some(items = chapter.items(), most = view.filtered() ? chapter.items().size() : 10)@endif
+          @if(view.pictures())
+          @template.study.lists.tiles(items = chapter.page().items())
+          @else
+          @template.study.lists.some(page = chapter.page(), name = chapter.name(), most = view.filtered() ? chapter.page().total() : 10)
+          @endif
           @if(chapter.rest().isPresent())<p><a href="${chapter.rest().get()}">See the whole deck</a></p>@endif
         `)
         @endfor
       </div>
+      @template.platform.web.pager(links = view.chapters().links(), name = view.title())
       @if(problems != null)
       @template.study.lists.missing(names = problems.missing())
       @if(problems.reported().isPresent())<p class="hint-line">Source: ${problems.reported().get().source()}.</p>@endif

@@ -4,8 +4,8 @@
 /// In: the exercises of all features, and the user's progress. Out: pages. A feature places its exercises with a
 /// [onsite.app.platform.practice.PracticeMenuPlacement], or else gets its own tile.
 ///
-/// [ListView] chooses between thumbnails and rows and which chapters are collapsed, [ExerciseProgress] decides what
-/// counts as done, and [SpellingCorrector] corrects typos.
+/// [ListViewBuilder] chooses between thumbnails and rows and which chapters are collapsed, [ExerciseProgress]
+/// decides what counts as done, and [SpellingCorrector] corrects typos.
 @NullMarked
 package onsite.app.study.lists;
 

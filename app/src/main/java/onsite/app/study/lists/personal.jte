@@ -31,15 +31,16 @@
   </section>
   <section aria-labelledby="stars">
     <h2 id="stars">Your stars</h2>
-    @if(view.starred().isEmpty())
+    @if(view.starred().items().isEmpty())
     <p class="hint-line">Star an exercise on its page to find it here.</p>
     @else
-    @template.study.lists.rows(items = view.starred())
+    @template.study.lists.rows(items = view.starred().items())
+    @template.platform.web.pager(links = view.starred().links(), name = "Your stars")
     @endif
   </section>
   <section class="stack" aria-labelledby="notes">
     <h2 id="notes">Your notes</h2>
-    @for(var note : view.notes())
+    @for(var note : view.notes().items())
     <article>
       <h3><a href="${ExerciseRegistry.address(note.exercise().id())}">${note.exercise().name()}</a></h3>
       <div class="prose">${note.html()}</div>
@@ -47,6 +48,7 @@
     @else
     <p class="hint-line">Add a note on any exercise's page. It's there when you review the exercise, and hidden in mock rounds.</p>
     @endfor
+    @template.platform.web.pager(links = view.notes().links(), name = "Your notes")
   </section>
 </div>
 `)

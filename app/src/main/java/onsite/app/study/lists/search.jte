@@ -5,7 +5,7 @@
   <h1 id="count">${view.title()}</h1>
   @if(!view.meant().equals(view.typed()))<p class="lead">You typed “${view.typed()}”.</p>@endif
   @if(view.partial())<p class="lead">Search by meaning is still getting ready. Reload in a few seconds for more results.</p>@endif
-  @if(view.items().isEmpty())
+  @if(view.groups().isEmpty())
   @template.platform.web.empty(
       title = view.typed().isEmpty() ? "What are you looking for?" : view.typed().contains(" ") ? "Try fewer words" : "Try another word",
       text = "Search by name, topic, company or LeetCode number.",
@@ -13,13 +13,13 @@
       address = "/practice")
   @else
   <div class="folds">
-    @for(var group : view.groups().entrySet())
-    !{var first = group.getValue().getFirst();}
+    @for(var group : view.groups())
     @template.platform.web.fold(
-        title = group.getKey(),
-        note = String.valueOf(group.getValue().size()),
-        open = first.equals(view.items().getFirst()) || !first.brief(),
-        content = @`@template.study.lists.some(items = group.getValue(), most = 5)`)
+        title = group.name(),
+        note = String.valueOf(group.page().total()),
+        open = group.open(),
+        id = group.id(),
+        content = @`@template.study.lists.some(page = group.page(), name = group.name(), most = 5)`)
     @endfor
   </div>
   @endif

@@ -1,6 +1,23 @@
-@param java.util.List<onsite.app.study.lists.ExerciseListItem> items
+@import onsite.app.study.lists.VisibleRowRange
+@param onsite.app.platform.web.Page<onsite.app.study.lists.ExerciseListItem> page
+@param String name
 @param int most
-!{var shown = onsite.app.study.lists.VisibleRowRange.of(items.size(), items.stream().map(item -> item.next().isPresent()).toList().indexOf(true), most);}
-@if(shown.from() > 0)<details class="more rest"><summary>${shown.from()} earlier</summary>@template.study.lists.rows(items = items.subList(0, shown.from()))</details>@endif
+!{var items = page.items();}
+!{int next = items.stream().map(item -> item.next().isPresent()).toList().indexOf(true);}
+!{var shown = VisibleRowRange.of(items.size(), next, page.requested() ? items.size() : most);}
+@if(shown.from() > 0)
+<details class="more rest">
+  <summary>${shown.from()} earlier</summary>
+  @template.study.lists.rows(items = items.subList(0, shown.from()))
+</details>
+@endif
 @template.study.lists.rows(items = items.subList(shown.from(), shown.to()))
-@if(shown.to() < items.size())<details class="more rest"><summary>${items.size() - shown.to()} more</summary>@template.study.lists.rows(items = items.subList(shown.to(), items.size()))</details>@endif
+@if(shown.to() < items.size())
+<details class="more rest">
+  <summary>${page.total() - page.before() - shown.to()} more</summary>
+  @template.study.lists.rows(items = items.subList(shown.to(), items.size()))
+  @template.platform.web.pager(links = page.links(), name = name)
+</details>
+@else
+@template.platform.web.pager(links = page.links(), name = name)
+@endif

@@ -69,7 +69,7 @@ record ExerciseRanking(
                 .hasProvedBasics(target().map(StoredInterviewTarget::level).orElse(Level.SENIOR));
         record Ranked(ExerciseInfo exercise, boolean typical, boolean aside, int place) {}
         List<Ranked> open = new ArrayList<>();
-        for (ExerciseInfo each : practice.exercises().all().toList()) {
+        for (ExerciseInfo each : practice.exercises().withoutOwnCards().all().toList()) {
             ExerciseId id = each.id();
             if (id.is(ExerciseId.CARD)
                     || remembered.isDone(id)

@@ -63,9 +63,7 @@ public final class NextStepRecommender {
         long newest = practice.newest();
         PracticeSnapshot remembered = practice.now();
         Instant now = planning.now();
-        long due = remembered.exercises().values().stream()
-                .filter(known -> !known.dueAt(practice.zone()).isAfter(now))
-                .count();
+        Object due = SingleEntryCache.identity(list.suggestions().queue(remembered));
         return latest.get(
                 List.of(newest, practice.newest(), due, now.truncatedTo(ChronoUnit.MINUTES), homework),
                 () -> steps(remembered, homework));

@@ -14,6 +14,7 @@ import onsite.app.platform.store.DailyTodoList.Step;
 import onsite.app.platform.store.Journal;
 import onsite.catalog.Decks;
 import onsite.coach.plan.StudySession;
+import onsite.exercise.Card;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.ExerciseInfo;
 import onsite.exercise.interview.Company;
@@ -104,13 +105,25 @@ record PracticeSuggester(Journal journal, Decks decks, StudyPlanService planning
                 false);
     }
 
-    /// The title counts answered cards too, so it stays the same all day.
+    /// The title counts answered cards too, so it stays the same all day. It names only the next card.
     static Step todaysCards(DueCardQueue queue) {
-        List<String> waiting = Stream.concat(queue.due().stream(), queue.fresh().stream())
-                .map(card -> ExerciseId.card(card.id()).text())
-                .toList();
+        return todaysCards(queue, queue.next().stream());
+    }
+
+    private static Step todaysCards(DueCardQueue queue, Stream<Card> named) {
+        List<String> waiting =
+                named.map(card -> ExerciseId.card(card.id()).text()).toList();
         String title = queue.total() == 0 ? "Cards" : HumanFormat.count(queue.total(), "card");
         int minutes = Math.min(Math.ceilDiv(queue.total() * DueCardQueue.SECONDS_PER_CARD, 60), CARD_MINUTES_MAX);
         return new Step(CARDS, title, "/review", waiting, minutes, false);
+    }
+
+    /// Has a step for cards name all that are waiting, which can be thousands. Other steps stay as they are.
+    Step withEveryCard(Step step, PracticeSnapshot remembered) {
+        if (!step.kind().equals(CARDS)) {
+            return step;
+        }
+        DueCardQueue queue = queue(remembered);
+        return todaysCards(queue, Stream.concat(queue.due().stream(), queue.fresh().stream()));
     }
 }

@@ -14,7 +14,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import onsite.app.platform.practice.CustomCardDeck;
 import onsite.app.platform.practice.ExerciseRegistry;
 import onsite.app.platform.practice.PracticeHistory;
 import onsite.app.platform.practice.PracticeSnapshot;
@@ -48,8 +51,10 @@ public final class StudyPlanService {
     private final ExerciseProminence prominence;
     private final ExerciseSelection selection;
 
-    /// Caches the latest plan.
-    private final SingleEntryCache<PlanOutcome> latest = new SingleEntryCache<>();
+    /// The latest plan of each variant. One page may need several.
+    private final Map<Variant, SingleEntryCache<PlanOutcome>> latest = new ConcurrentHashMap<>();
+
+    private record Variant(boolean isOutline, boolean isTodayFixed) {}
 
     public StudyPlanService(LoadedContent content, PracticeHistory practice, Clock clock) {
         this.interviews = content.interview();
@@ -143,20 +148,22 @@ public final class StudyPlanService {
 
     /// @param open the unfinished sessions of today's list, once it's fixed
     PlanOutcome plan(StoredInterviewTarget target, Optional<List<StudySession>> open) {
-        ExerciseRegistry all = practice.exercises().in(target.languages(), selection::isStarted);
+        return plan(target, open, new Variant(false, open.isPresent()));
+    }
+
+    private PlanOutcome plan(StoredInterviewTarget target, Optional<List<StudySession>> open, Variant variant) {
         PracticeSnapshot remembered = practice.now();
-        List<ExerciseInfo> exercises = all.all()
-                // Imported exercises that we don't have would skew the shares of topics, and need no review.
-                .filter(each ->
-                        !each.id().is(ExerciseId.OWN) || !remembered.imported().containsKey(each.id()))
-                .filter(each -> !all.hasHandsOnVersion(each.id()) || remembered.isDone(each.id()))
-                .toList();
         LocalDate today = today();
-        boolean proved = selection.hasProvedBasics(target.level());
-        return latest.get(List.of(target, exercises, today, remembered, open, list(target)), () -> {
+        // A new instance whenever an exercise changes, even a card.
+        ExerciseRegistry version = exercises().withoutOwnCards();
+        List<Object> key = List.of(target, version, today, SingleEntryCache.identity(remembered), open, list(target));
+        return latest.computeIfAbsent(variant, _ -> new SingleEntryCache<>()).get(key, () -> {
+            List<ExerciseInfo> exercises = plannable(target, remembered, variant);
+            List<ExerciseId> ids = exercises.stream().map(ExerciseInfo::id).toList();
+            boolean proved = selection.hasProvedBasics(target.level());
             // Mastery fades by the minute. A fixed time gives the server and the terminal the same plan.
             Instant endOfDay = StudyDay.start(today.plusDays(1), zone());
-            StudyHistory history = practice.history(target.startedOn(), endOfDay);
+            StudyHistory history = practice.history(ids, target.startedOn(), endOfDay);
 
             PlannableExercises chosen = selection.choose(exercises, target, companies(target), list(target), proved);
             PlanOutcome outcome = open.isPresent()
@@ -166,6 +173,31 @@ public final class StudyPlanService {
                     ? plan.leavingOut("Easy problems, because you solve harder ones in time and without hints.")
                     : outcome;
         });
+    }
+
+    /// The same days and sessions as the plan, but a session of cards may name other cards. Its cost doesn't grow with
+    /// the candidate's decks.
+    PlanOutcome outline(StoredInterviewTarget target, Optional<List<StudySession>> open) {
+        return plan(target, open, new Variant(true, open.isPresent()));
+    }
+
+    private List<ExerciseInfo> plannable(StoredInterviewTarget target, PracticeSnapshot remembered, Variant variant) {
+        ExerciseRegistry source = variant.isOutline() ? exercises().withoutOwnCards() : exercises();
+        ExerciseRegistry all = source.in(target.languages(), selection::isStarted);
+        List<ExerciseInfo> plannable = all.all()
+                // Imported exercises that we don't have would skew the shares of topics, and need no review.
+                .filter(each ->
+                        !each.id().is(ExerciseId.OWN) || !remembered.imported().containsKey(each.id()))
+                .filter(each -> !all.hasHandsOnVersion(each.id()) || remembered.isDone(each.id()))
+                .collect(Collectors.toCollection(ArrayList::new));
+        if (variant.isOutline()) { // one card is enough for the planner to reserve time
+            exercises()
+                    .all(ExerciseId.CARD)
+                    .filter(CustomCardDeck::isOwn)
+                    .findFirst()
+                    .ifPresent(plannable::add);
+        }
+        return plannable;
     }
 
     /// Whether the plan has dropped this exercise, because the candidate proved the basics.

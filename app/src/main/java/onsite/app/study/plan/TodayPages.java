@@ -181,7 +181,7 @@ public final class TodayPages implements Routes {
     }
 
     private String tomorrow(UserContext user, StoredInterviewTarget target, LocalDate today) {
-        if (!(lists.of(user).plan(target) instanceof Plan plan)) {
+        if (!(lists.of(user).outline(target) instanceof Plan plan)) {
             return "";
         }
         List<String> titles = plan.on(today.plusDays(1)).stream()

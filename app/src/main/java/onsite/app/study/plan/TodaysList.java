@@ -69,7 +69,7 @@ public final class TodaysList {
         this.content = content;
         this.planSteps = new PlanSteps(practice.exercises());
         this.suggestions = new PracticeSuggester(
-                journal, content.decks(), planning, new ExerciseRanking(journal, practice, planning, this::plan));
+                journal, content.decks(), planning, new ExerciseRanking(journal, practice, planning, this::outline));
     }
 
     /// Creates one for a terminal command.
@@ -157,7 +157,7 @@ public final class TodaysList {
         return steps.stream()
                 .map(step -> new Line(withCurrentCards(step, remembered), isDone(step, steps, remembered)))
                 .filter(line -> line.isCards() || stillExists(line.step()))
-                .filter(line -> line.step().ids().stream().noneMatch(planning::hasOutgrown))
+                .filter(line -> line.isCards() || line.step().ids().stream().noneMatch(planning::hasOutgrown))
                 .toList();
     }
 
@@ -180,8 +180,19 @@ public final class TodaysList {
 
     /// The plan for the saved target: what's left of this list, and the days that follow from it.
     PlanOutcome plan(StoredInterviewTarget target) {
-        PlanOutcome outcome =
-                planning.plan(target, Optional.of(open().map(planSteps::session).toList()));
+        List<Step> steps = open().map(step -> suggestions.withEveryCard(step, practice.now()))
+                .toList();
+        return shown(planning.plan(
+                target, Optional.of(steps.stream().map(planSteps::session).toList())));
+    }
+
+    /// Like [#plan], for callers that don't ask which cards a day has.
+    PlanOutcome outline(StoredInterviewTarget target) {
+        return shown(planning.outline(
+                target, Optional.of(open().map(planSteps::session).toList())));
+    }
+
+    private PlanOutcome shown(PlanOutcome outcome) {
         return outcome instanceof Plan plan
                 ? planSteps.shown(plan, LessonProgress.of(content, journal, practice))
                 : outcome;
@@ -254,7 +265,7 @@ public final class TodaysList {
 
     /// The planner's steps for today; empty on a day off.
     private List<Step> planned(StoredInterviewTarget target) {
-        return planning.plan(target) instanceof Plan plan
+        return planning.outline(target, Optional.empty()) instanceof Plan plan
                 ? plan.on(planning.today()).map(planSteps::steps).orElse(List.of())
                 : List.of();
     }

@@ -50,10 +50,13 @@ public record InterviewLoopReadiness(
     /// For each kind of round in the loop.
     public List<RoundReadiness> rounds(PracticeSnapshot remembered) {
         List<MockResult> results = results();
-        Stream<InterviewSkillArea> practiced = history.exercises()
-                .all()
-                .filter(exercise -> remembered.isDone(exercise.id()))
-                .map(InterviewSkillArea::of);
+        Map<InterviewSkillArea, List<ExerciseInfo>> byArea = history.exercises()
+                .cached(
+                        "by skill area",
+                        _ -> history.exercises().all().collect(Collectors.groupingBy(InterviewSkillArea::of)));
+        Stream<InterviewSkillArea> practiced = loop().rounds().keySet().stream()
+                .filter(area -> byArea.getOrDefault(area, List.of()).stream()
+                        .anyMatch(exercise -> remembered.isDone(exercise.id())));
         Set<InterviewSkillArea> tried = Stream.concat(
                         practiced,
                         history.rounds().all().stream()

@@ -5,7 +5,6 @@ import io.javalin.http.Context;
 import java.time.DayOfWeek;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.time.format.TextStyle;
 import java.time.temporal.ChronoUnit;
@@ -20,6 +19,7 @@ import java.util.stream.Stream;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.PerPersonCache;
 import onsite.app.platform.context.UserContext;
+import onsite.app.platform.practice.CardCounts;
 import onsite.app.platform.practice.CustomCardDeck;
 import onsite.app.platform.practice.DailyPracticeTotals;
 import onsite.app.platform.practice.DueCardQueue;
@@ -33,7 +33,6 @@ import onsite.coach.loop.InterviewLoop;
 import onsite.coach.memory.StudyDay;
 import onsite.coach.readiness.ReadinessSummary;
 import onsite.coach.readiness.RoundReadiness;
-import onsite.exercise.ExerciseId;
 import onsite.exercise.text.HumanFormat;
 
 /// The Progress page: activity, retention, mistakes and readiness.
@@ -55,11 +54,13 @@ public record ProgressPages(AppContext app, PerPersonCache<InterviewLoopReadines
         List<RoundReadiness> rounds = readiness.of(user).rounds(remembered);
 
         Decks decks = CustomCardDeck.with(app.decks(), user.journal());
+        CardCounts cards = user.practice().cardCounts(remembered, decks);
+        DueCardQueue queue = DueCardQueue.of(remembered, decks, user.practice(), now);
         var view = new ProgressView(
                 weeks(remembered, today),
                 PracticeSummary.of(remembered, app.catalog(), today),
                 retention(remembered, today),
-                coming(user, decks, remembered, today),
+                coming(queue, cards, today),
                 ForgettingCurveChart.of(remembered.recall()),
                 MistakeAnalysis.of(remembered, app.catalog()),
                 goal(user, today),
@@ -69,8 +70,8 @@ public record ProgressPages(AppContext app, PerPersonCache<InterviewLoopReadines
                 rounds,
                 MedianStageDurations.of(
                         user.practice().rounds().all(), app.interview().frames()),
-                remembered.all(ExerciseId.CARD).size(),
-                decks.cards().size());
+                cards.seen(),
+                decks.cardCount());
         app.show(context, "study/progress/progress", "Progress", Section.PROGRESS, view);
     }
 
@@ -124,14 +125,8 @@ public record ProgressPages(AppContext app, PerPersonCache<InterviewLoopReadines
                 .toList();
     }
 
-    private List<ProgressView.Coming> coming(
-            UserContext user, Decks decks, PracticeSnapshot remembered, LocalDate today) {
-        ZoneId zone = user.practice().zone();
-        DueCardQueue queue = DueCardQueue.of(remembered, decks, user.practice(), app.now());
-        SortedMap<LocalDate, Integer> due = new TreeMap<>();
-        decks.cards().stream()
-                .flatMap(card -> remembered.of(ExerciseId.card(card.id())).stream())
-                .forEach(card -> due.merge(StudyDay.of(card.dueAt(zone), zone), 1, Integer::sum));
+    private static List<ProgressView.Coming> coming(DueCardQueue queue, CardCounts counts, LocalDate today) {
+        SortedMap<LocalDate, Integer> due = new TreeMap<>(counts.dueByDay());
 
         List<ProgressView.Coming> coming = new ArrayList<>();
         coming.add(new ProgressView.Coming("Today", queue.tally()));

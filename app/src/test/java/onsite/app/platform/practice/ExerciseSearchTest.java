@@ -3,6 +3,7 @@ package onsite.app.platform.practice;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -141,5 +142,37 @@ class ExerciseSearchTest {
     @Test
     void nothingTypedFitsEverything() {
         assertThat(search.find(all.stream(), "  ")).extracting(Found::exercise).containsExactlyElementsOf(all);
+    }
+
+    @Test
+    void theIndexFindsWhatAScanFinds() {
+        SearchIndex index = SearchIndex.EMPTY.rebuiltFor(all);
+        for (String text : List.of(
+                "two sum",
+                "twosum",
+                "3 sum",
+                "leetcode 20",
+                "a",
+                "of the",
+                "linearizability",
+                "n²",
+                "½",
+                "heap top",
+                "zzz")) {
+            assertThat(index.find(text).stream()
+                            .sorted(Comparator.comparing(ExerciseSearch.Found::match))
+                            .map(each -> each.exercise().id().shortText())
+                            .toList())
+                    .as(text)
+                    .isEqualTo(found(text));
+        }
+    }
+
+    @Test
+    void aNoteIsQuotedWithoutItsMarkup() {
+        String note = "## Idea\n\nUse a **heap** of `k`, see [this](https://example.com/trick).";
+        assertThat(ExerciseSearch.findIn(note, "heap").map(ExerciseSearchTest::text))
+                .contains("Idea Use a heap of k, see this.");
+        assertThat(ExerciseSearch.findIn(note, "trick")).isPresent();
     }
 }

@@ -18,6 +18,7 @@ import onsite.app.platform.practice.PracticeSnapshot;
 import onsite.app.platform.practice.Recommendation;
 import onsite.app.platform.practice.SubmissionProgress;
 import onsite.app.platform.web.ExerciseThumbnail;
+import onsite.app.platform.web.Paging;
 import onsite.exercise.Difficulty;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.ExerciseInfo;
@@ -64,22 +65,17 @@ class ListViewTest {
                 "/toy/toy-2",
                 Optional.empty(),
                 false);
-        return ListView.of(
-                new PracticeArea(List.of(new ExercisesOfType(
-                        "toy",
-                        "Toys",
-                        () -> toys,
-                        PracticeMenuPlacement.of("Toys", 60, "/practice/toy", "Play with toys.")))),
-                new ExerciseProgress(
-                        remembered,
-                        SubmissionProgress.of(List.of()),
-                        Optional.empty(),
-                        Set.of(),
-                        Instant.EPOCH,
-                        ZoneOffset.UTC),
-                Optional.of(next),
+        var area = new PracticeArea(List.of(new ExercisesOfType(
+                "toy", "Toys", () -> toys, PracticeMenuPlacement.of("Toys", 60, "/practice/toy", "Play with toys."))));
+        var progress = new ExerciseProgress(
+                remembered,
+                SubmissionProgress.of(List.of()),
                 Optional.empty(),
-                0);
+                Set.of(),
+                Instant.EPOCH,
+                ZoneOffset.UTC);
+        return new ListViewBuilder(area, progress, Map.of(), new Paging(_ -> Optional.empty()))
+                .build(area.chapters(), Optional.of(next), Optional.empty(), 0);
     }
 
     @Test
@@ -87,12 +83,12 @@ class ListViewTest {
         ListView list = list(20);
 
         assertThat(list.pictures()).isTrue();
-        assertThat(list.chapters()).extracting(ListView.Chapter::open).containsExactly(false, true, true);
+        assertThat(list.chapters().items()).extracting(ListView.Chapter::open).containsExactly(false, true, true);
     }
 
     @Test
     void thePictureInThePanelIsNotShownAgain() {
-        assertThat(list(20).chapters().get(1).items())
+        assertThat(list(20).chapters().items().get(1).page().items())
                 .extracting(ExerciseListItem::address)
                 .containsExactly("/toy/toy-3");
     }
@@ -102,8 +98,8 @@ class ListViewTest {
         ListView list = list(21);
 
         assertThat(list.pictures()).isFalse();
-        assertThat(list.chapters()).extracting(ListView.Chapter::open).containsExactly(false, true, false);
-        assertThat(list.chapters().get(1).items())
+        assertThat(list.chapters().items()).extracting(ListView.Chapter::open).containsExactly(false, true, false);
+        assertThat(list.chapters().items().get(1).page().items())
                 .extracting(item -> item.next().isPresent())
                 .containsExactly(true, false);
     }
@@ -112,9 +108,9 @@ class ListViewTest {
     void chaptersBeginWithTheEasiestAndShowNoZeros() {
         ListView list = list(21);
 
-        assertThat(list.chapters().getFirst().items())
+        assertThat(list.chapters().items().getFirst().page().items())
                 .extracting(ExerciseListItem::address)
                 .containsExactly("/toy/toy-1", "/toy/toy-0");
-        assertThat(list.chapters()).extracting(ListView.Chapter::tally).containsExactly("2 of 2", "2", "17");
+        assertThat(list.chapters().items()).extracting(ListView.Chapter::tally).containsExactly("2 of 2", "2", "17");
     }
 }

@@ -38,7 +38,7 @@ class SemanticSearchTest {
         Queue<Runnable> background = new ArrayDeque<>();
         var search = new SemanticSearch(TestModels.models(), background::add);
         ExerciseInfo stairs = exercise("stairs", "Climbing stairs");
-        List<ExerciseInfo> all = List.of(exercise("json", "JSON parser"), stairs);
+        var all = new SemanticSearch.Corpus(List.of(exercise("json", "JSON parser"), stairs), Optional.empty());
 
         assertThat(search.beside(List.of(), all, TYPED)).isEqualTo(new Similar(List.of(), true));
         background.remove().run();
@@ -46,7 +46,8 @@ class SemanticSearchTest {
         assertThat(search.beside(List.of(), all, TYPED)).isEqualTo(new Similar(List.of(stairs), false));
         assertThat(background).isEmpty();
 
-        List<ExerciseInfo> more = List.of(stairs, exercise("steps", "Climb the staircase"));
+        var more =
+                new SemanticSearch.Corpus(List.of(stairs, exercise("steps", "Climb the staircase")), Optional.of(all));
         assertThat(search.beside(List.of(), more, TYPED)).isEqualTo(new Similar(List.of(stairs), true));
     }
 }
