@@ -4,12 +4,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.RejectedExecutionException;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.submissions.ExamplePictures;
 import onsite.app.platform.submissions.SharedProgramRunner;
-import onsite.app.platform.submissions.SideTaskQueue;
 import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.JsonResponses;
 import onsite.app.platform.web.RequestBody;
@@ -25,7 +23,7 @@ import onsite.runner.sandbox.HostFailure;
 /// The route that `debugger.js` asks for a recording. It takes the body of a run with one custom input, and stores
 /// nothing. It adds `input` and `expected` to the recording, and writes both and the `answer` like the examples.
 /// It also adds the `pictures` of the input.
-public record DebuggerRoutes(AppContext app, SharedProgramRunner shared, SideTaskQueue queue) implements Routes {
+public record DebuggerRoutes(AppContext app, SharedProgramRunner shared) implements Routes {
     @Override
     public void addTo(RoutesConfig routes) {
         routes.post("/api/v1/recordings", app.withUser(this::record));
@@ -48,9 +46,8 @@ public record DebuggerRoutes(AppContext app, SharedProgramRunner shared, SideTas
         }
         var inputs = app.inputCheck().inputs(problem, RequestBody.text(body, "inputs"), 1);
         try {
-            JsonResponses.send(context, queue.run(user.person(), () -> record(problem, draft, inputs.getFirst())));
-        } catch (RejectedExecutionException _) {
-            throw HttpErrors.tooMany("Busy", "Onsite is still recording another run. Try again in a few seconds.");
+            JsonResponses.send(
+                    context, app.sideTasks().run(user.person(), () -> record(problem, draft, inputs.getFirst())));
         } catch (ExecutionException e) {
             throw HttpErrors.unavailable("Not recorded", HostFailure.explain(e, draft));
         }

@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.RejectedExecutionException;
 import onsite.app.interview.mock.DraftJudge;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.store.PersonId;
@@ -16,7 +15,6 @@ import onsite.app.platform.submissions.SharedProgramRunner;
 import onsite.app.platform.submissions.SideTaskQueue;
 import onsite.app.platform.submissions.SubmissionService;
 import onsite.app.platform.submissions.VerdictOnlyGrader;
-import onsite.app.platform.web.HttpErrors;
 import onsite.exercise.Judgement;
 import onsite.exercise.JudgingListener;
 import onsite.exercise.Problem;
@@ -36,12 +34,14 @@ public final class TutorJudge {
     private final SubmissionService submissions;
     private final SharedProgramRunner shared;
     private final DraftJudge drafts;
-    private final SideTaskQueue queue = new SideTaskQueue("tutor");
+    private final SideTaskQueue queue;
 
-    public TutorJudge(SubmissionService submissions, SharedProgramRunner shared, DraftJudge drafts) {
+    public TutorJudge(
+            SubmissionService submissions, SharedProgramRunner shared, DraftJudge drafts, SideTaskQueue queue) {
         this.submissions = submissions;
         this.shared = shared;
         this.drafts = drafts;
+        this.queue = queue;
     }
 
     /// The judgement of the candidate's own code, with its explanation. Empty if it can't be judged.
@@ -89,8 +89,6 @@ public final class TutorJudge {
     private <T> Optional<T> inTurn(PersonId person, Callable<T> task) {
         try {
             return Optional.of(queue.run(person, task));
-        } catch (RejectedExecutionException _) {
-            throw HttpErrors.tooMany("Busy", "The tutor is still checking other code. Try again in a few seconds.");
         } catch (ExecutionException e) {
             log.warn("the tutor couldn't run code: {}", e.getMessage());
             return Optional.empty();

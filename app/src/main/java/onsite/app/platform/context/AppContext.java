@@ -30,6 +30,7 @@ import onsite.app.platform.submissions.DraftRequestHandler;
 import onsite.app.platform.submissions.EarlierWorkLock;
 import onsite.app.platform.submissions.RequestParameterResolver;
 import onsite.app.platform.submissions.ResultViewBuilder;
+import onsite.app.platform.submissions.SideTaskQueue;
 import onsite.app.platform.submissions.SubmissionService;
 import onsite.app.platform.web.FormattedTime;
 import onsite.app.platform.web.PageLayout.Section;
@@ -71,6 +72,7 @@ public record AppContext(
         QuestionMatcher understanding,
         LanguageModelSettings ownModel,
         SubmissionService submissions,
+        SideTaskQueue sideTasks,
         Function<Language, Toolchain> toolchains,
         Predicate<Language> installed,
         CustomInputValidator inputCheck,

@@ -20,7 +20,6 @@ import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.store.HintLog;
 import onsite.app.platform.store.HintLog.Help;
 import onsite.app.platform.store.StoredSubmission;
-import onsite.app.platform.submissions.SideTaskQueue;
 import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.Html;
 import onsite.app.platform.web.HttpErrorException;
@@ -47,10 +46,9 @@ public record EditorRoutes<E>(AppContext app, String kind, EditorAdapter<E> task
     public void addTo(RoutesConfig routes) {
         routes.get(path(), this::show);
         routes.post(path() + "/clarifications/{index}", this::ask);
-        var comparing = new SideTaskQueue("mistakes");
-        routes.post(path() + "/hints/{index}", context -> hint(context, comparing));
+        routes.post(path() + "/hints/{index}", this::hint);
         if (kind.equals(ExerciseId.PROBLEM)) {
-            routes.post(path() + "/mistake", context -> findMistake(context, comparing));
+            routes.post(path() + "/mistake", this::findMistake);
         }
         routes.post(path() + "/" + task.revealPath(), this::reveal);
         routes.post(path() + "/reread", this::reread);
@@ -201,7 +199,7 @@ public record EditorRoutes<E>(AppContext app, String kind, EditorAdapter<E> task
 
     /// Reveals the next hint. Idempotent, so a double click is harmless. With the field `mistake`, which the page
     /// sends, a hint about the candidate's own code comes first.
-    private void hint(Context context, SideTaskQueue comparing) throws InterruptedException {
+    private void hint(Context context) throws InterruptedException {
         EditorRequest<E> request = request(context);
         StageHints guidance = guidance(request).orElseGet(() -> new StageHints(List.of(), List.of()));
         List<Integer> numbers =
@@ -213,29 +211,29 @@ public record EditorRoutes<E>(AppContext app, String kind, EditorAdapter<E> task
                     "Too early",
                     "Hints come one at a time. Open the previous one first.");
         }
-        if (context.formParam("mistake") == null || !nameMistake(request, comparing)) {
+        if (context.formParam("mistake") == null || !nameMistake(request)) {
             record(request, Help.HINT, numbers.get(position));
         }
         redirect(request, "#interview");
     }
 
     /// For a candidate who has used every prepared hint.
-    private void findMistake(Context context, SideTaskQueue comparing) throws InterruptedException {
+    private void findMistake(Context context) throws InterruptedException {
         EditorRequest<E> request = request(context);
-        if (!nameMistake(request, comparing)) {
+        if (!nameMistake(request)) {
             throw HttpErrors.unprocessable(
                     "No match", "Onsite didn't recognize a new mistake in your code. Try the tutor.");
         }
         redirect(request, "#interview");
     }
 
-    private boolean nameMistake(EditorRequest<E> request, SideTaskQueue comparing) throws InterruptedException {
+    private boolean nameMistake(EditorRequest<E> request) throws InterruptedException {
         Optional<MistakeHints> hints = MistakeHints.of(request);
         if (hints.isEmpty()) {
             return false;
         }
         Optional<Submission> code = practiceCode(request, Language.PROGRAMMING).ownCode();
-        return code.isPresent() && hints.get().give(code.get(), comparing);
+        return code.isPresent() && hints.get().give(code.get());
     }
 
     /// The position in `numbers` of the `index` path parameter.

@@ -4,12 +4,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.RejectedExecutionException;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.store.StoredSubmission;
 import onsite.app.platform.store.TutorExchange;
-import onsite.app.platform.submissions.SideTaskQueue;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Submission;
 import org.slf4j.Logger;
@@ -45,12 +43,12 @@ record MistakeHints(AppContext app, UserContext user, ExerciseId exercise) {
     /// Records a hint if the code behaves like a known mistake that hasn't been named yet.
     ///
     /// @return whether it did
-    boolean give(Submission code, SideTaskQueue queue) throws InterruptedException {
+    boolean give(Submission code) throws InterruptedException {
         List<String> mistakes;
         try {
-            mistakes = queue.run(
-                    user.person(), () -> app.submissions().grader(exercise).mistakes(code));
-        } catch (ExecutionException | RejectedExecutionException e) {
+            mistakes = app.sideTasks()
+                    .run(user.person(), () -> app.submissions().grader(exercise).mistakes(code));
+        } catch (ExecutionException e) {
             log.debug("the code wasn't compared with known mistakes", e); // the prepared hints still work
             return false;
         }

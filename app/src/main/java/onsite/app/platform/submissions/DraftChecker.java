@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.RejectedExecutionException;
 import onsite.app.platform.store.PersonId;
+import onsite.app.platform.web.HttpErrorException;
 import onsite.exercise.Grader;
 import onsite.exercise.Judgement.CompilerMessage;
 import onsite.exercise.Language;
@@ -20,9 +21,12 @@ import org.slf4j.LoggerFactory;
 public final class DraftChecker {
     private static final Logger log = LoggerFactory.getLogger(DraftChecker.class);
 
+    /// A draft goes stale while it waits, and the editor asks again by itself.
+    private static final int DRAFTS_MAX = 5;
+
     private final SharedProgramRunner shared;
     private final SubmissionService submissions;
-    private final SideTaskQueue queue = new SideTaskQueue("checking-drafts");
+    private final SideTaskQueue queue = new SideTaskQueue("checking-drafts", 1, 1, DRAFTS_MAX);
 
     public DraftChecker(SharedProgramRunner shared, SubmissionService submissions) {
         this.shared = shared;
@@ -39,6 +43,8 @@ public final class DraftChecker {
         }
         try {
             return queue.run(person, () -> check(person, draft));
+        } catch (HttpErrorException e) {
+            throw new RejectedExecutionException(e);
         } catch (ExecutionException e) { // a submission will report this
             log.debug("a draft could not be checked", e);
             return Optional.empty();

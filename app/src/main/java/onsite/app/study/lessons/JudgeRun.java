@@ -154,8 +154,21 @@ record JudgeRun(
                         it.input(),
                         it.answer().map(value -> answer(it.input(), value)).orElse(it.message()),
                         Optional.of(it.expected()))));
-        return new ClaimResult.Judged(
-                facts, report, !isUndecided() && judgement.verdict() != Verdict.JUDGE_ERROR, answers());
+        return new ClaimResult.Judged(facts, report, isFinal(), answers());
+    }
+
+    /// Whether later readers may get this result: it's what the lesson says, and the computer didn't cause it.
+    private boolean isFinal() {
+        boolean ranOnInput = claim.input().isEmpty()
+                || onInput.filter(run -> isRepeatable(run.verdict())).isPresent();
+        return ranOnInput
+                && isRepeatable(judgement.verdict())
+                && !isUndecided()
+                && mistakes().isEmpty();
+    }
+
+    private static boolean isRepeatable(Verdict verdict) {
+        return verdict != Verdict.JUDGE_ERROR && verdict != Verdict.TIME_LIMIT_EXCEEDED;
     }
 
     /// The right predictions; none unless the run went as the lesson says.

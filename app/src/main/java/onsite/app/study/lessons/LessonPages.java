@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.stream.Stream;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.Feature;
@@ -21,7 +20,6 @@ import onsite.app.platform.practice.LessonCatalog;
 import onsite.app.platform.practice.LessonProgress;
 import onsite.app.platform.rounds.ReadingView;
 import onsite.app.platform.store.JournalEntryKind;
-import onsite.app.platform.submissions.SideTaskQueue;
 import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.PageLayout.Section;
@@ -42,10 +40,9 @@ public final class LessonPages implements Routes {
 
     private final AppContext app;
     private final List<Feature> features;
-    private final SideTaskQueue runs = new SideTaskQueue("lessons");
     private final Map<ExerciseId, List<LessonBlock>> parsed = new ConcurrentHashMap<>();
 
-    /// A run is the same for everybody, so each happens once.
+    /// A run is the same for everybody, so each happens once. Holds at most one for each example and language.
     private final Map<Object, ClaimResult> results = new ConcurrentHashMap<>();
 
     public LessonPages(AppContext app, List<Feature> features) {
@@ -193,16 +190,19 @@ public final class LessonPages implements Routes {
             return known;
         }
         try {
-            ClaimResult result = runs.run(user.person(), run);
-            if (!(result instanceof ClaimResult.Judged judged) || judged.isFinal()) {
-                results.put(key, result);
-            }
-            return result;
-        } catch (RejectedExecutionException _) {
-            throw HttpErrors.tooMany("Busy", "Another example is still running. Try again in a moment.");
+            return app.sideTasks().runShared(user.person(), key, () -> runAndKeep(key, run));
         } catch (ExecutionException e) {
             throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e);
         }
+    }
+
+    private ClaimResult runAndKeep(Object key, Callable<ClaimResult> run) throws Exception {
+        ClaimResult known = results.get(key); // another run may have just ended
+        ClaimResult result = known == null ? run.call() : known;
+        if (!(result instanceof ClaimResult.Judged judged) || judged.isFinal()) {
+            results.put(key, result);
+        }
+        return result;
     }
 
     private void show(
