@@ -44,7 +44,7 @@ final class AssignmentCardBuilder {
                 : List.of();
         this.work = course.assignments().own(person);
         this.standings = new AssignmentProgress(work, assignments, user.exercises());
-        this.exercises = user.exercises().finder();
+        this.exercises = course.lessons().finder(user.exercises());
     }
 
     /// The parts of a card that depend on the assignment type.

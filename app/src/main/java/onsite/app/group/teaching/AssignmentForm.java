@@ -11,9 +11,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import onsite.app.platform.practice.CuratedProblemList;
 import onsite.app.platform.practice.ExerciseRegistry;
 import onsite.app.platform.practice.ExercisesOfType;
+import onsite.app.platform.practice.Lesson;
+import onsite.app.platform.practice.LessonCatalog;
 import onsite.app.platform.practice.PracticeMenuPlacement;
 import onsite.app.platform.store.Assignment;
 import onsite.app.platform.store.Classroom;
@@ -52,6 +55,7 @@ public final class AssignmentForm extends Form {
     /// The form's options.
     record Offer(
             ExerciseRegistry exercises,
+            LessonCatalog lessons,
             List<Company> companies,
             List<CuratedProblemList> lists,
             List<Classroom> classrooms) {}
@@ -103,6 +107,23 @@ public final class AssignmentForm extends Form {
 
     public boolean isChecked(ExerciseInfo exercise) {
         return checked.contains(exercise.id().text());
+    }
+
+    public boolean isChecked(Lesson lesson) {
+        return checked.contains(lesson.id().text());
+    }
+
+    /// By chapter, with the worked designs last.
+    public Map<String, List<Lesson>> lessons() {
+        return offer.lessons().byChapter();
+    }
+
+    public boolean hasCheckedLesson() {
+        return allLessons().anyMatch(this::isChecked);
+    }
+
+    private Stream<Lesson> allLessons() {
+        return lessons().values().stream().flatMap(List::stream);
     }
 
     /// Excludes cards, which have their own schedule, and users' own exercises, which are private.
@@ -181,6 +202,7 @@ public final class AssignmentForm extends Form {
     private Assignment.Task exercises() {
         Map<String, ExerciseId> known = new LinkedHashMap<>();
         assignable().forEach(each -> known.put(each.id().text(), each.id()));
+        allLessons().forEach(each -> known.put(each.id().text(), each.id()));
         Set<ExerciseId> ids = new LinkedHashSet<>(listed());
         for (String text : checked) {
             ExerciseId id = known.get(text);
@@ -193,7 +215,18 @@ public final class AssignmentForm extends Form {
         if (ids.isEmpty()) {
             complain("list", "Choose a list, or check exercises below.");
         }
-        return new Assignment.ExerciseList(List.copyOf(ids));
+        return new Assignment.ExerciseList(ids.stream()
+                .sorted(Comparator.comparingInt(AssignmentForm::place))
+                .toList());
+    }
+
+    /// A lesson prepares for the exercises, and a worked design would give its interview away.
+    private static int place(ExerciseId id) {
+        return switch (id.kind()) {
+            case Lesson.KIND -> 0;
+            case Lesson.WORKED -> 2;
+            default -> 1;
+        };
     }
 
     private Optional<Assignment.Task> plan() {

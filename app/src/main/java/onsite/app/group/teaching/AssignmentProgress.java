@@ -14,6 +14,8 @@ import java.util.stream.Collectors;
 import onsite.app.platform.practice.ExerciseRegistry;
 import onsite.app.platform.practice.ExerciseStage;
 import onsite.app.platform.practice.ExercisesOfType;
+import onsite.app.platform.practice.Lesson;
+import onsite.app.platform.practice.LessonProgress;
 import onsite.app.platform.rounds.InterviewLoopState;
 import onsite.app.platform.store.Assignment;
 import onsite.app.platform.store.AssignmentProgressQueries;
@@ -25,9 +27,12 @@ import onsite.app.platform.store.SessionId;
 import onsite.app.platform.store.StoredInterviewTarget;
 import onsite.exercise.ExerciseId;
 
-/// The members' statuses on a set of assignments. Loads everything in the constructor, in at most five queries.
+/// The members' statuses on a set of assignments. Loads everything in the constructor, in at most six queries.
 final class AssignmentProgress {
     private final Set<Work> done = new HashSet<>();
+
+    /// Worked designs that a member has opened, but hasn't marked as read.
+    private final Set<Work> opened = new HashSet<>();
 
     /// The time at which a member last passed a new stage.
     private final Map<Work, Instant> advanced = new HashMap<>();
@@ -39,6 +44,7 @@ final class AssignmentProgress {
     AssignmentProgress(AssignmentProgressQueries work, List<Assignment> assignments, ExerciseRegistry exercises) {
         Map<Boolean, Set<ExerciseId>> judged = assignments.stream()
                 .flatMap(each -> each.task().exercises().stream())
+                .filter(id -> !Lesson.isLesson(id))
                 .collect(Collectors.partitioningBy(id -> isJudged(id, exercises), Collectors.toSet()));
         Set<ExerciseId> submitted = judged.getOrDefault(true, Set.of()).stream()
                 .flatMap(id -> ExerciseStage.ids(id).stream())
@@ -58,12 +64,27 @@ final class AssignmentProgress {
             }
         });
         done.addAll(work.finished(judged.getOrDefault(false, Set.of())));
+        addLessons(work, assignments);
         targets = earliest(assignments, Assignment.Plan.class::isInstance)
                 .map(_ -> work.targets())
                 .orElse(Map.of());
         sessions = earliest(assignments, Assignment.Loop.class::isInstance)
                 .map(work::loopEvents)
                 .orElse(Map.of());
+    }
+
+    private void addLessons(AssignmentProgressQueries work, List<Assignment> assignments) {
+        Set<ExerciseId> lessons = assignments.stream()
+                .flatMap(each -> each.task().exercises().stream())
+                .filter(Lesson::isLesson)
+                .collect(Collectors.toSet());
+        work.lessonNotes(lessons).forEach((lesson, note) -> {
+            if (LessonProgress.meansFinished(note)) {
+                done.add(lesson);
+            } else {
+                opened.add(lesson);
+            }
+        });
     }
 
     /// Whether only an accepted submission finishes the exercise, rather than a grade or a rating.
@@ -90,6 +111,9 @@ final class AssignmentProgress {
         var work = new Work(person, exercise);
         if (done.contains(work)) {
             return AssignmentStatus.DONE;
+        }
+        if (opened.contains(work)) {
+            return AssignmentStatus.WORKING;
         }
         Instant advancedAt = advanced.getOrDefault(work, Instant.MIN);
         List<Run> since = runs.getOrDefault(work, List.of()).stream()

@@ -69,7 +69,7 @@ public final class CompletionPages implements Routes {
         var progress = new AssignmentProgress(work, List.of(assignment), exercises);
         agreed.retainAll(new HashSet<>(work.people()));
         Enrollment enrollment = course.enrollment();
-        var finder = exercises.finder();
+        var finder = course.lessons().finder(exercises);
         List<Completion> rows = enrollment.students(assignment).stream()
                 .map(member -> agreed.contains(member.person())
                         ? Completion.of(member, assignment, progress, finder)

@@ -3,11 +3,15 @@ package onsite.app.group.teaching;
 import java.text.Collator;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.practice.CuratedProblemList;
+import onsite.app.platform.practice.Lesson;
+import onsite.app.platform.practice.LessonCatalog;
 import onsite.app.platform.store.Assignment;
 import onsite.app.platform.store.AssignmentProgressQueries.FailedTest;
 import onsite.app.platform.store.AssignmentStore;
@@ -45,6 +49,10 @@ final class CourseAssignmentLoader {
 
     List<CuratedProblemList> lists() {
         return lists;
+    }
+
+    LessonCatalog lessons() {
+        return LessonCatalog.of(app.content());
     }
 
     LocalDate today() {
@@ -87,12 +95,27 @@ final class CourseAssignmentLoader {
     /// Such as `Mock loop: Google, senior`.
     String about(Assignment.Task task) {
         return switch (task) {
-            case Assignment.ExerciseList list ->
-                HumanFormat.count(list.exercises().size(), "exercise");
+            case Assignment.ExerciseList list -> amounts(list.exercises());
             case Assignment.Plan plan -> "Plan: " + goal(plan.company(), plan.level(), plan.list());
             case Assignment.Loop loop ->
                 "Mock loop: " + goal(Optional.of(loop.company()), loop.level(), Optional.empty());
         };
+    }
+
+    /// Such as `1 lesson and 3 exercises`.
+    private static String amounts(List<ExerciseId> assigned) {
+        Map<String, Integer> counts = new LinkedHashMap<>();
+        for (ExerciseId id : assigned) {
+            String noun = switch (id.kind()) {
+                case Lesson.KIND -> "lesson";
+                case Lesson.WORKED -> "worked design";
+                default -> "exercise";
+            };
+            counts.merge(noun, 1, Integer::sum);
+        }
+        return HumanFormat.list(counts.entrySet().stream()
+                .map(each -> HumanFormat.count(each.getValue(), each.getKey()))
+                .toList());
     }
 
     /// Such as `Google, senior, Blind 75`.

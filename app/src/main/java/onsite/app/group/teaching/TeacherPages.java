@@ -68,6 +68,7 @@ public final class TeacherPages implements Routes {
     private AssignmentForm.Offer offer(Context context) {
         return new AssignmentForm.Offer(
                 app.user(context).exercises(),
+                course.lessons(),
                 List.copyOf(app.interview().companies().values()),
                 course.lists(),
                 course.classrooms().all());

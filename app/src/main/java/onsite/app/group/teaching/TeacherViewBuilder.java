@@ -49,7 +49,7 @@ final class TeacherViewBuilder {
         this.assignments = course.current().stream()
                 .filter(each -> chosen.isEmpty() || each.classroom().equals(chosen.map(Classroom::n)))
                 .toList();
-        this.exercises = exercises.finder();
+        this.exercises = course.lessons().finder(exercises);
         this.enrollment = course.enrollment();
         this.chosen = chosen;
         // A member who changes their consent meanwhile is left out, rather than shown with half of their work.

@@ -8,7 +8,7 @@
 <div class="page teaching">
   <h1>${view.type().title}</h1>
   <p class="lead">
-    @if(view.type() == Type.LIST)Choose a well-known list, single exercises, or both.
+    @if(view.type() == Type.LIST)Choose a well-known list, single exercises and lessons, or both.
     @elseif(view.type() == Type.PLAN)Everyone gets a daily plan until the due date, fitted to what they already know. People who have a plan of their own decide whether to replace it. To see where they get stuck, include a list.
     @else Everyone goes through this company's rounds, alone or with a classmate as the interviewer. You see how many have finished, but no grades.@endif
   </p>
@@ -68,6 +68,25 @@
         </div>
       </details>
       @endfor
+      @if(!view.lessons().isEmpty())
+      <details open="${view.hasCheckedLesson()}">
+        <summary><span class="what">Lessons and worked designs</span></summary>
+        <div class="inside">
+          @for(var chapter : view.lessons().entrySet())
+          <fieldset class="choices">
+            <legend>${chapter.getKey()}</legend>
+            @for(var lesson : chapter.getValue())
+            <label>
+              <input type="checkbox" name="exercise" value="${lesson.id().text()}" checked="${view.isChecked(lesson)}">
+              <span>${lesson.title()}</span>
+            </label>
+            @endfor
+          </fieldset>
+          @endfor
+          <p class="hint-line">If people read a worked design before they try its interview, that interview gets no vote.</p>
+        </div>
+      </details>
+      @endif
     </div>
     @endif
     <button class="primary big last">Assign</button>

@@ -1,9 +1,13 @@
 package onsite.app.platform.practice;
 
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import onsite.exercise.Difficulty;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
 
 /// A lesson or a worked design, before its blocks are parsed.
 ///
@@ -50,5 +54,26 @@ public record Lesson(
 
     public String address() {
         return ExerciseRegistry.address(id);
+    }
+
+    /// Whether this id names a lesson or a worked design.
+    public static boolean isLesson(ExerciseId id) {
+        return id.is(KIND) || id.is(WORKED);
+    }
+
+    /// Describes it for a list that also has exercises.
+    public ExerciseInfo info() {
+        String name = (id.is(KIND) ? "Lesson: " : "Worked design: ") + title();
+        return new ExerciseInfo(
+                id,
+                name,
+                List.of(),
+                Difficulty.MEDIUM,
+                "",
+                List.of(),
+                List.of(),
+                Duration.ofMinutes(MINUTES),
+                Optional.empty(),
+                about());
     }
 }

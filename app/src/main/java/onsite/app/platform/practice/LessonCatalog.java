@@ -3,12 +3,15 @@ package onsite.app.platform.practice;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import onsite.catalog.Diagnostic;
@@ -18,6 +21,7 @@ import onsite.catalog.file.UntrustedFolder;
 import onsite.catalog.snapshot.LoadedContent;
 import onsite.catalog.yaml.YamlBinder;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
 import onsite.exercise.Slug;
 
 /// The lessons and worked designs of a content folder.
@@ -44,6 +48,14 @@ public record LessonCatalog(
         return Stream.concat(lessons.stream(), worked.stream())
                 .filter(each -> each.id().equals(id))
                 .findFirst();
+    }
+
+    /// Extends [ExerciseRegistry#finder] to lessons and worked designs, which teachers can assign, too.
+    public Function<ExerciseId, Optional<ExerciseInfo>> finder(ExerciseRegistry exercises) {
+        Function<ExerciseId, Optional<ExerciseInfo>> others = exercises.finder();
+        Map<ExerciseId, Optional<ExerciseInfo>> asked = new HashMap<>();
+        return id ->
+                Lesson.isLesson(id) ? asked.computeIfAbsent(id, _ -> find(id).map(Lesson::info)) : others.apply(id);
     }
 
     /// The lessons by the name of their chapter, then the worked designs.

@@ -4,6 +4,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import onsite.app.platform.store.Journal;
 import onsite.app.platform.store.JournalEntry;
@@ -14,10 +15,15 @@ import onsite.exercise.ExerciseId;
 /// Decides which lessons one person is offered.
 ///
 /// @param finished the study day on which they finished each lesson, by its id
-public record LessonProgress(LessonCatalog catalog, Map<String, LocalDate> finished, PracticeSnapshot practiced) {
+/// @param opened the ids of those, and of the worked designs that they chose to read despite the warning
+public record LessonProgress(
+        LessonCatalog catalog, Map<String, LocalDate> finished, Set<String> opened, PracticeSnapshot practiced) {
     /// The journal's text for a lesson that counts as practice time. Worked designs lack it, and so do lessons
     /// from earlier versions, whose days keep their totals.
     public static final String COUNTED = "counted";
+
+    /// The journal's text for a worked design that they've opened, but haven't marked as read.
+    public static final String OPENED = "opened";
 
     /// Somebody who has solved this many of its exercises doesn't need a lesson.
     private static final int KNOWN = 2;
@@ -26,9 +32,22 @@ public record LessonProgress(LessonCatalog catalog, Map<String, LocalDate> finis
     private static final int STUCK = 3;
 
     public static LessonProgress of(LoadedContent content, Journal journal, PracticeHistory practice) {
-        Map<String, LocalDate> finished = journal.entries(JournalEntryKind.LESSON).current().stream()
+        List<JournalEntry<JournalEntryKind.Text>> entries =
+                journal.entries(JournalEntryKind.LESSON).current();
+        Set<String> opened = entries.stream().map(JournalEntry::id).collect(Collectors.toSet());
+        Map<String, LocalDate> finished = entries.stream()
+                .filter(entry -> meansFinished(entry.body()))
                 .collect(Collectors.toMap(JournalEntry::id, entry -> practice.dayOf(entry.addedAt())));
-        return new LessonProgress(LessonCatalog.of(content), finished, practice.now());
+        return new LessonProgress(LessonCatalog.of(content), finished, opened, practice.now());
+    }
+
+    /// Whether a lesson's journal entry says that they've passed its check, or have read the worked design.
+    public static boolean meansFinished(JournalEntryKind.Text note) {
+        return !note.text().equals(OPENED);
+    }
+
+    public boolean hasOpened(Lesson worked) {
+        return opened.contains(worked.id().text());
     }
 
     public boolean isFinished(Lesson lesson) {

@@ -154,6 +154,22 @@ public final class AssignmentProgressQueries {
                 .collect(Collectors.toSet());
     }
 
+    /// The current journal entries about these lessons and worked designs.
+    public Map<Work, JournalEntryKind.Text> lessonNotes(Set<ExerciseId> lessons) {
+        if (lessons.isEmpty()) {
+            return Map.of();
+        }
+        Map<String, ExerciseId> ids = byText(lessons);
+        // An id has only letters, digits, hyphens and a colon, so it's safe in SQL.
+        String isAssigned = "id in ('" + String.join("', '", ids.keySet()) + "')";
+        Map<Work, JournalEntryKind.Text> notes = new HashMap<>();
+        entries(JournalEntryKind.LESSON, isAssigned, (person, row) -> {
+            Work work = work(person.n(), row.id(), ids);
+            row.body().ifPresentOrElse(note -> notes.put(work, note), () -> notes.remove(work));
+        });
+        return notes;
+    }
+
     /// Each person's current interview target.
     public Map<PersonId, StoredInterviewTarget> targets() {
         Map<PersonId, StoredInterviewTarget> targets = new HashMap<>();

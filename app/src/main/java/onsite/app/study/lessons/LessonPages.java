@@ -95,7 +95,7 @@ public final class LessonPages implements Routes {
     private boolean isSpoiler(UserContext user, Lesson lesson) {
         return lesson.id().is(Lesson.WORKED)
                 && user.lock().everyRound(interview(lesson)).isEmpty()
-                && !app.lessons(user).isFinished(lesson);
+                && !app.lessons(user).hasOpened(lesson);
     }
 
     private void read(UserContext user, Context context) {
@@ -105,17 +105,19 @@ public final class LessonPages implements Routes {
         show(user, context, lesson, isWhole ? Integer.MAX_VALUE : 0, Optional.empty(), Map.of());
     }
 
+    /// Opens a worked design despite the warning. With the field `read`, marks it as read.
     private void open(UserContext user, Context context) {
         Lesson lesson = lesson(user, context);
-        if (user.pendingFollowUps(interview(lesson)).isEmpty()) {
-            finish(user, lesson);
+        boolean isRead = context.formParam("read") != null;
+        if (user.pendingFollowUps(interview(lesson)).isEmpty()
+                || app.lessons(user).hasOpened(lesson)) {
+            record(user, lesson, isRead ? "" : LessonProgress.OPENED);
         }
         context.redirect(lesson.address(), HttpStatus.SEE_OTHER);
     }
 
-    private void finish(UserContext user, Lesson lesson) {
+    private void record(UserContext user, Lesson lesson, String note) {
         if (!app.lessons(user).isFinished(lesson)) {
-            String note = lesson.id().is(Lesson.KIND) ? LessonProgress.COUNTED : "";
             user.journal()
                     .entries(JournalEntryKind.LESSON)
                     .put(lesson.id().text(), new JournalEntryKind.Text(note), app.now());
@@ -134,7 +136,7 @@ public final class LessonPages implements Routes {
             isRight &= answer.equals(questions.get(i).right());
         }
         if (isRight) {
-            finish(user, lesson);
+            record(user, lesson, LessonProgress.COUNTED);
         }
         show(
                 user,
@@ -214,7 +216,7 @@ public final class LessonPages implements Routes {
             Map<Integer, String> answers) {
         Optional<ReadingView> pending =
                 lesson.id().is(Lesson.WORKED) ? user.pendingFollowUps(interview(lesson)) : Optional.empty();
-        if (pending.isPresent() && !app.lessons(user).isFinished(lesson)) {
+        if (pending.isPresent() && !app.lessons(user).hasOpened(lesson)) {
             app.show(context, "study/lessons/withheld", lesson.title(), Section.PRACTICE, pending.get());
             return;
         }

@@ -13,7 +13,7 @@ import onsite.exercise.Verdict;
 /// The view model of a lesson's page.
 ///
 /// @param language the id of the one whose code is shown first
-/// @param finished whether they've passed its check
+/// @param finished whether they've passed its check, or marked the worked design as read
 /// @param checkFirst whether the check is at the top, because they said that they know this
 /// @param unfolded the sections that start at or before this line of the file are visible
 /// @param ran the claim that they've just run
@@ -87,5 +87,13 @@ public record LessonView(
 
     public boolean isWorked() {
         return lesson.id().is(Lesson.WORKED);
+    }
+
+    /// The words below the title.
+    public String status() {
+        if (isWorked()) {
+            return finished ? "You've read this worked design" : "A worked design";
+        }
+        return finished ? "You've finished this lesson" : "About 10 minutes";
     }
 }

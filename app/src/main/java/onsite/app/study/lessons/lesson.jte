@@ -10,7 +10,7 @@
     <p class="trail"><a href="/lessons">Lessons</a></p>
     <h1>${lesson.title()}</h1>
     <p class="row muted">
-      <span>${view.isWorked() ? "A worked design" : view.finished() ? "You've finished this lesson" : "About 10 minutes"}</span>
+      <span>${view.status()}</span>
       @if(!view.isWorked() && !view.finished() && !view.checkFirst())<a href="${lesson.address()}?check">I know this</a>@endif
       @if(view.unfolded() < Integer.MAX_VALUE && view.sections().size() > 1 || !view.showsText())<a href="${lesson.address()}?all">Open the whole ${view.isWorked() ? "design" : "lesson"}</a>@endif
     </p>
@@ -36,6 +36,11 @@
     @template.study.lessons.quiz(view = view)
     @endif
     @endfor
+    @if(view.isWorked() && !view.finished() && section.after() == view.sections().getLast().after())
+    <form method="post" action="${lesson.address()}/open">
+      <button name="read" value="yes">Mark as read</button>
+    </form>
+    @endif
   </div>
   @endfor
   @endif

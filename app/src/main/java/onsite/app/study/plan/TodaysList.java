@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import onsite.app.platform.command.CommandContext;
 import onsite.app.platform.practice.ExerciseReviewState;
 import onsite.app.platform.practice.Lesson;
+import onsite.app.platform.practice.LessonCatalog;
 import onsite.app.platform.practice.LessonProgress;
 import onsite.app.platform.practice.PracticeHistory;
 import onsite.app.platform.practice.PracticeSnapshot;
@@ -86,6 +87,10 @@ public final class TodaysList {
 
     PracticeHistory practice() {
         return practice;
+    }
+
+    LessonCatalog lessons() {
+        return LessonCatalog.of(content);
     }
 
     PracticeSuggester suggestions() {

@@ -143,6 +143,46 @@ class TeachingTest {
     }
 
     @Test
+    void anAssignedLessonComesFirstAndIsDoneWithTheRightAnswers() throws Exception {
+        assertThat(teacher.get("/teaching/list").body()).contains("lesson:retries", "worked:url-shortener");
+        String path = "/teaching/" + assign("worked:url-shortener", "trie", "lesson:retries") + "/finished";
+        ApiClient ada = sharing("Ada");
+        ada.form("/assignments/completion", Map.of("share", "yes"));
+        assertThat(text(ada.get("/assignments"))).contains("1 lesson, 1 exercise and 1 worked design");
+        assertThat(upNext(ada)).contains("Lesson: ", "/lesson/retries");
+
+        String first = "Allowing one retry per ten requests";
+        ada.form(
+                "/lesson/retries/check", Map.of("answer-0", first, "answer-1", "The server has rolled the order back"));
+        assertRow(ada, path, "Not finished, 0 of 3 done");
+
+        Map<String, String> right = Map.of("answer-0", first, "answer-1", "The order may exist now, later, or never");
+        ada.form("/lesson/retries/check", right);
+        group.signedIn("Silent").form("/lesson/retries/check", right);
+        assertRow(ada, path, "Not finished, 1 of 3 done");
+        assertThat(text(teacher.get("/teaching"))).contains("1 done");
+        assertThat(upNext(ada)).contains("/problems/trie");
+    }
+
+    @Test
+    void aWorkedDesignIsDoneWhenItIsMarkedAsReadNotWhenItIsOpened() throws Exception {
+        assign("worked:url-shortener");
+        ApiClient ada = sharing("Ada");
+        String page = "/worked/url-shortener";
+        assertThat(upNext(ada)).contains(page);
+
+        ada.form(page + "/open", Map.of());
+        assertThat(text(teacher.get("/teaching"))).contains("1 working on it");
+        assertThat(text(ada.get(page))).containsOnlyOnce("Mark as read");
+
+        ada.form(page + "/open", Map.of("read", "yes"));
+        ada.form(page + "/open", Map.of());
+        assertThat(text(teacher.get("/teaching"))).contains("1 done");
+        assertThat(text(ada.get(page))).doesNotContain("Mark as read");
+        assertThat(upNext(ada)).doesNotContain(page);
+    }
+
+    @Test
     void aPlanComesBeforeHomeworkUntilItsLastWeek() throws Exception {
         String due = "/teaching/" + assign("trie") + "/due";
         ApiClient ada = group.signedIn("Ada");
