@@ -81,7 +81,9 @@ record ExerciseHistory(
             }
             days.merge(day, DailyPracticeTotals.of(done), DailyPracticeTotals::and);
         }
-        return new ExerciseHistory(exercise, known, asked, tries, verdicts, days, recall, imported);
+        // The copies are much smaller, and there is one history for each card.
+        return new ExerciseHistory(
+                exercise, known, asked, tries, Map.copyOf(verdicts), Map.copyOf(days), recall, imported);
     }
 
     private static boolean isImportedVerdict(PracticeEntry done) {

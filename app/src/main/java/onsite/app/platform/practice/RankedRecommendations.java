@@ -12,7 +12,9 @@ import onsite.exercise.ExerciseId;
 ///
 /// @param listed fixed dates and today's list
 /// @param more everything else, lazily: that can be thousands of steps, and most pages never need them
-public record RankedRecommendations(List<Recommendation> listed, Supplier<List<Recommendation>> more) {
+/// @param moreCards the part of `more` that's about cards, which needs no plan
+public record RankedRecommendations(
+        List<Recommendation> listed, Supplier<List<Recommendation>> more, Supplier<List<Recommendation>> moreCards) {
     /// The time budgets that users can choose from.
     public static final List<Integer> MINUTES = List.of(10, 25, 45, 60);
 
@@ -45,14 +47,19 @@ public record RankedRecommendations(List<Recommendation> listed, Supplier<List<R
 
     /// The first step whose exercise is of one of these types.
     public Optional<Recommendation> among(Collection<String> kinds) {
-        return first(
-                step -> step.exercise().filter(id -> kinds.contains(id.kind())).isPresent());
+        Predicate<Recommendation> suits =
+                step -> step.exercise().filter(id -> kinds.contains(id.kind())).isPresent();
+        return first(suits, kinds.stream().allMatch(ExerciseId.CARD::equals) ? moreCards : more);
     }
 
     public Optional<Recommendation> first(Predicate<Recommendation> suits) {
+        return first(suits, more);
+    }
+
+    private Optional<Recommendation> first(Predicate<Recommendation> suits, Supplier<List<Recommendation>> rest) {
         return listed.stream()
                 .filter(suits)
                 .findFirst()
-                .or(() -> more.get().stream().filter(suits).findFirst());
+                .or(() -> rest.get().stream().filter(suits).findFirst());
     }
 }

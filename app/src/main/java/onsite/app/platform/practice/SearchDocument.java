@@ -30,7 +30,9 @@ final class SearchDocument {
 
     private volatile @Nullable Prose prose;
 
-    private record Prose(String text, String lower) {}
+    private record Prose(String text, String lower) {
+        static final Prose NONE = new Prose("", "");
+    }
 
     /// @param joined without spaces and punctuation
     /// @param isKeyword whether it's only a search keyword, such as "sum of squares". Real names are capitalized
@@ -115,7 +117,8 @@ final class SearchDocument {
         Prose extracted = prose;
         if (extracted == null) {
             String text = plain(exercise.text() + "\n\n" + exercise.question());
-            extracted = new Prose(text, SearchExcerpt.lower(text));
+            // Most cards are all title. Their prose adds no words, so it needn't take up memory.
+            extracted = text.equals(exercise.name()) ? Prose.NONE : new Prose(text, SearchExcerpt.lower(text));
             prose = extracted;
         }
         return extracted;

@@ -9,7 +9,7 @@
   <a class="button" rel="prev" href="${links.previous().get()}">Previous</a>
   @endif
   @if(!links.position().isEmpty())
-  <span class="muted" aria-current="page">${links.position()}</span>
+  <div class="muted" aria-current="page">${links.position()}</div>
   @endif
   @if(links.next().isPresent())
   <a class="button" rel="next" href="${links.next().get()}">Next</a>

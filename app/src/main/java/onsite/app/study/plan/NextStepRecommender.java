@@ -81,7 +81,11 @@ public final class NextStepRecommender {
         first.addAll(assigned(homework, remembered));
         first.addAll(described(listed.stream(), remembered, true));
         var more = new SingleEntryCache<List<Recommendation>>();
-        return new RankedRecommendations(first, () -> more.of(listed, _ -> more(listed, remembered)));
+        PracticeSuggester suggestions = list.suggestions();
+        return new RankedRecommendations(
+                first,
+                () -> more.of(listed, _ -> unlisted(suggestions.more(remembered), listed, remembered)),
+                () -> unlisted(PracticeSuggester.cards(suggestions.queue(remembered)), listed, remembered));
     }
 
     private List<Recommendation> assigned(List<AssignedExercise> homework, PracticeSnapshot remembered) {
@@ -98,12 +102,9 @@ public final class NextStepRecommender {
         return steps;
     }
 
-    private List<Recommendation> more(List<Step> listed, PracticeSnapshot remembered) {
+    private List<Recommendation> unlisted(Stream<Step> steps, List<Step> listed, PracticeSnapshot remembered) {
         Set<String> addresses = listed.stream().map(Step::address).collect(Collectors.toSet());
-        return described(
-                list.suggestions().more(remembered).filter(step -> !addresses.contains(step.address())),
-                remembered,
-                false);
+        return described(steps.filter(step -> !addresses.contains(step.address())), remembered, false);
     }
 
     private List<Recommendation> described(Stream<Step> steps, PracticeSnapshot remembered, boolean listed) {

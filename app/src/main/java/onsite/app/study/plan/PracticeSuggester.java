@@ -57,7 +57,7 @@ record PracticeSuggester(Journal journal, Decks decks, StudyPlanService planning
                 .flatMap(steps -> steps);
     }
 
-    private static Stream<Step> cards(DueCardQueue queue) {
+    static Stream<Step> cards(DueCardQueue queue) {
         return queue.next().isEmpty() ? Stream.empty() : Stream.of(todaysCards(queue));
     }
 
