@@ -10,9 +10,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.store.DiskFullException;
+import onsite.app.platform.store.Journal;
 import onsite.app.platform.store.StoreBusyException;
 import onsite.app.platform.store.StoreException;
 import onsite.app.platform.text.ImportDateParser;
@@ -116,10 +118,11 @@ public record ApplicationImportPages(AppContext app) implements Routes {
     }
 
     private List<String> added(ApplicationImport table, UserContext user) {
+        Journal journal = user.journal();
+        Supplier<List<String>> adding = () -> table.addTo(journal, app.zone(), app.now(), app.random());
         try {
-            return user.journal()
-                    .imports()
-                    .from("a table", () -> table.addTo(user.journal(), app.zone(), app.now(), app.random()));
+            return journal.applications()
+                    .importing(app.zone(), app.today(), () -> journal.imports().from("a table", adding));
         } catch (StoreException e) {
             if (e.getCause() instanceof DiskFullException || e.getCause() instanceof StoreBusyException) {
                 throw HttpErrors.unavailable("Only some were added", String.valueOf(e.getMessage()));

@@ -12,8 +12,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import onsite.app.platform.store.ImportEntryMerger.Row;
 import onsite.career.application.Application;
@@ -100,6 +103,37 @@ public final class ApplicationStore {
     public ApplicationBoard board(ZoneId zone, LocalDate today) {
         return changes.cached(List.of(zone, "board"), SingleEntryCache<ApplicationBoard>::new)
                 .get(today, () -> new ApplicationBoard(all(zone), today));
+    }
+
+    /// Like [#board], but during [#importing], it's the board from before. Most pages show reminders, and
+    /// would otherwise parse every application again after each batch.
+    public ApplicationBoard boardForReminders(ZoneId zone, LocalDate today) {
+        return Optional.ofNullable(boardsBeforeImports().peek())
+                .filter(before -> before.today().equals(today))
+                .orElseGet(() -> board(zone, today));
+    }
+
+    /// Runs an import, and then builds the new board, so that no other page has to wait for that.
+    public <T> T importing(ZoneId zone, LocalDate today, Supplier<T> adding) {
+        Queue<ApplicationBoard> boards = boardsBeforeImports();
+        ApplicationBoard before = board(zone, today);
+        boards.add(before);
+        try {
+            T result = adding.get();
+            var _ = board(zone, today).due();
+            return result;
+        } finally {
+            boards.remove(before);
+        }
+    }
+
+    public boolean isImporting() {
+        return !boardsBeforeImports().isEmpty();
+    }
+
+    /// One for each import that's running on this server. The stamp is constant, so they outlast commits.
+    private Queue<ApplicationBoard> boardsBeforeImports() {
+        return store.cache().get(person, "boards before imports", () -> true, ConcurrentLinkedQueue::new);
     }
 
     /// Grows with every change to any application, and with every undo.

@@ -65,7 +65,13 @@ public final class NextStepRecommender {
         Instant now = planning.now();
         Object due = SingleEntryCache.identity(list.suggestions().queue(remembered));
         return latest.get(
-                List.of(newest, practice.newest(), due, now.truncatedTo(ChronoUnit.MINUTES), homework),
+                List.of(
+                        newest,
+                        practice.newest(),
+                        due,
+                        now.truncatedTo(ChronoUnit.MINUTES),
+                        homework,
+                        list.awaitsImport()),
                 () -> steps(remembered, homework));
     }
 
@@ -89,8 +95,7 @@ public final class NextStepRecommender {
     }
 
     private List<Recommendation> assigned(List<AssignedExercise> homework, PracticeSnapshot remembered) {
-        Function<ExerciseId, Optional<ExerciseInfo>> exercises =
-                practice.exercises().finder();
+        Function<ExerciseId, Optional<ExerciseInfo>> exercises = list.lessons().finder(practice.exercises());
         List<Recommendation> steps = new ArrayList<>();
         for (AssignedExercise assigned : homework) {
             Optional<ExerciseInfo> found = exercises.apply(assigned.exercise());

@@ -122,7 +122,12 @@ public final class TodaysList {
     }
 
     private ApplicationBoard board() {
-        return journal.applications().board(practice.zone(), planning.date());
+        return journal.applications().boardForReminders(practice.zone(), planning.date());
+    }
+
+    /// Whether an import is holding back new dates and follow-ups.
+    boolean awaitsImport() {
+        return journal.applications().isImporting();
     }
 
     /// Interviews and deadlines from today on.

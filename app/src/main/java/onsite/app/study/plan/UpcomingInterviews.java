@@ -45,7 +45,7 @@ record UpcomingInterviews(Journal journal, StudyPlanService planning) {
 
     /// The interviews after today, earliest first.
     List<Interview> all() {
-        return journal.applications().board(planning.zone(), planning.date()).scheduled().stream()
+        return journal.applications().boardForReminders(planning.zone(), planning.date()).scheduled().stream()
                 .flatMap(each -> interview(each).stream())
                 .sorted(Comparator.comparing(Interview::date))
                 .toList();
