@@ -116,7 +116,7 @@ record DesignSessionType(AppContext app, Function<Slug, DesignInterview> intervi
         boolean hasReadFirst = sessions.all().noneMatch(each -> each.state().isOver())
                 && lessons.catalog()
                         .worked(interview.slug())
-                        .filter(lessons::isFinished)
+                        .filter(lessons::hasOpened)
                         .isPresent();
         return round -> {
             // A round that predates readers still relies on the multiple-choice questions.
