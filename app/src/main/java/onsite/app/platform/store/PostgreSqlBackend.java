@@ -120,6 +120,10 @@ record PostgreSqlBackend(DatabaseUrl url, boolean migrates) implements DatabaseD
                 || causes(failure).anyMatch(SQLTransientConnectionException.class::isInstance);
     }
 
+    static boolean isForbidden(Throwable failure) {
+        return hasState(failure, "42501"); // insufficient_privilege
+    }
+
     static boolean isCrowded(Throwable failure) {
         return hasState(failure, "53300"); // too_many_connections
     }
@@ -159,7 +163,7 @@ record PostgreSqlBackend(DatabaseUrl url, boolean migrates) implements DatabaseD
     }
 
     private static String advice(Exception failure, String message) {
-        if (hasState(failure, "42501")) { // insufficient_privilege
+        if (isForbidden(failure)) {
             return "this user needs permission to connect to it and create tables";
         }
         if (hasState(failure, "28")) { // invalid_authorization_specification

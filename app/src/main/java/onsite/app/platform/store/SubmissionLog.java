@@ -13,6 +13,7 @@ import onsite.exercise.Judgement;
 import onsite.exercise.Submission;
 import onsite.exercise.TestScope;
 import onsite.exercise.Verdict;
+import org.jdbi.v3.core.JdbiException;
 import org.jdbi.v3.core.result.RowView;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -128,6 +129,18 @@ public final class SubmissionLog {
     public Optional<StoredSubmission> find(SubmissionId id) {
         return store.read(handle ->
                 LenientRowReader.first(handle.select(ROWS + "where s.id = ?", id), SubmissionLog::submission));
+    }
+
+    /// Like [#isOfRound], and also true for a worker that may not read journals.
+    public boolean mayBeOfRound(SubmissionId id) {
+        try {
+            return isOfRound(id);
+        } catch (JdbiException e) {
+            if (PostgreSqlBackend.isForbidden(e)) {
+                return true;
+            }
+            throw e;
+        }
     }
 
     /// Whether it was submitted in a mock round's editor.

@@ -316,6 +316,9 @@ class JudgeWorkerTest {
 
         SubmissionId id = submit(ada, "anonymous");
         Run run = runs.take();
+        assertThat(run.progress().isScored())
+                .as("it can't tell, so it measures")
+                .isTrue();
         run.progress().explaining(Judgements.accepted());
         run.end(Judgements.accepted());
 
