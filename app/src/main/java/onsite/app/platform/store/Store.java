@@ -268,7 +268,7 @@ public final class Store implements AutoCloseable {
     /// @throws DiskFullException if the disk has no space left
     /// @throws StoreBusyException if another writer holds the lock for too long
     /// @throws StoreUnusableException as [#check] does
-    /// @throws IllegalStateException inside a transaction that doesn't cover this scope: a second lock could deadlock
+    /// @throws IllegalStateException inside a transaction of another scope, which could deadlock
     <T> T write(WriteScope scope, Function<Handle, T> change) {
         try {
             Optional<WriteScope> outer = currentScope();

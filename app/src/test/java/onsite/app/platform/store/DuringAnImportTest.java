@@ -13,7 +13,6 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import onsite.app.platform.store.ApplicationStore.ImportedApplication;
-/// Pages and verdicts go on during an import.
 import onsite.career.application.Application;
 import onsite.career.application.ApplicationBoard;
 import onsite.exercise.ExerciseId;
@@ -21,6 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/// Pages and verdicts go on during an import.
 class DuringAnImportTest {
     private static final Instant NOW = Instant.parse("2026-10-05T12:00:00Z");
     private static final LocalDate TODAY = LocalDate.ofInstant(NOW, ZoneOffset.UTC);
