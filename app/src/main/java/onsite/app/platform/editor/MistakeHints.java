@@ -47,7 +47,10 @@ record MistakeHints(AppContext app, UserContext user, ExerciseId exercise) {
         List<String> mistakes;
         try {
             mistakes = app.sideTasks()
-                    .run(user.person(), () -> app.submissions().grader(exercise).mistakes(code));
+                    .runUnlessCrowded(
+                            user.person(),
+                            () -> app.submissions().grader(exercise).mistakes(code))
+                    .orElse(List.of());
         } catch (ExecutionException e) {
             log.debug("the code wasn't compared with known mistakes", e); // the prepared hints still work
             return false;

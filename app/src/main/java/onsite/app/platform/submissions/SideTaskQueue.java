@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -24,6 +25,9 @@ public final class SideTaskQueue {
 
     /// Each caller holds a request thread. This leaves three quarters of them for pages and verdicts.
     private static final int CALLERS_MAX = 500;
+
+    /// Behind this many tasks, the wait takes seconds.
+    private static final int CROWD_PER_THREAD = 3;
 
     private final int perPersonMax;
     private final int callersMax;
@@ -63,13 +67,28 @@ public final class SideTaskQueue {
         return runShared(person, new Object(), task);
     }
 
+    /// Like [#run], for work that the caller would rather skip than wait for.
+    ///
+    /// @return empty if a line has formed
+    public <T> Optional<T> runUnlessCrowded(PersonId person, Callable<T> task)
+            throws ExecutionException, InterruptedException {
+        if (!enterUnlessCrowded(person)) {
+            return Optional.empty();
+        }
+        return Optional.of(await(person, new Object(), task));
+    }
+
     /// Like [#run], but if a task with an equal key is waiting or running, it returns that task's result.
     ///
     /// @param key equal keys always go with the same type of result
-    @SuppressWarnings("unchecked")
     public <T> T runShared(PersonId person, Object key, Callable<T> task)
             throws ExecutionException, InterruptedException {
         enter(person);
+        return await(person, key, task);
+    }
+
+    @SuppressWarnings("unchecked")
+    private <T> T await(PersonId person, Object key, Callable<T> task) throws ExecutionException, InterruptedException {
         try {
             return (T) findOrStart(person, key, task).get();
         } finally {
@@ -85,6 +104,16 @@ public final class SideTaskQueue {
             throw HttpErrors.tooMany("Busy", callersMax + " runs are already waiting. Try again in a moment.");
         }
         callers.add(person);
+    }
+
+    private synchronized boolean enterUnlessCrowded(PersonId person) {
+        boolean isCrowded = unfinished.size() >= CROWD_PER_THREAD * threads.getCorePoolSize()
+                || Collections.frequency(callers, person) >= perPersonMax
+                || callers.size() >= callersMax;
+        if (!isCrowded) {
+            callers.add(person);
+        }
+        return !isCrowded;
     }
 
     private synchronized void leave(PersonId person) {

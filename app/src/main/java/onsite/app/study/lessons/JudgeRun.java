@@ -167,8 +167,12 @@ record JudgeRun(
                 && mistakes().isEmpty();
     }
 
-    private static boolean isRepeatable(Verdict verdict) {
-        return verdict != Verdict.JUDGE_ERROR && verdict != Verdict.TIME_LIMIT_EXCEEDED;
+    /// A timeout may come from a busy computer, unless the lesson predicts it.
+    private boolean isRepeatable(Verdict verdict) {
+        if (verdict == Verdict.TIME_LIMIT_EXCEEDED) {
+            return "time-limit-exceeded".equals(claim.expected().get("verdict"));
+        }
+        return verdict != Verdict.JUDGE_ERROR;
     }
 
     /// The right predictions; none unless the run went as the lesson says.

@@ -71,6 +71,17 @@ class SideTaskQueueTest {
     }
 
     @Test
+    void optionalWorkIsSkippedOnceALineHasFormed() throws Exception {
+        assertThat(queue.runUnlessCrowded(new PersonId(4), () -> "hint")).contains("hint");
+        for (int person = 1; person <= 3; person++) {
+            call(person, "recording " + person);
+        }
+
+        assertThat(queue.runUnlessCrowded(new PersonId(4), () -> "hint")).isEmpty();
+        assertThat(results()).hasSize(3);
+    }
+
+    @Test
     void aTaskThatFailedRunsAgain() throws Exception {
         Callable<String> failing = () -> {
             throw new IOException("full");

@@ -24,9 +24,10 @@ class JudgeRunTest {
         "wrong-answer, WRONG_ANSWER, true",
         "accepted, WRONG_ANSWER, false",
         "accepted, JUDGE_ERROR, false",
-        "time-limit-exceeded, TIME_LIMIT_EXCEEDED, false"
+        "accepted, TIME_LIMIT_EXCEEDED, false",
+        "time-limit-exceeded, TIME_LIMIT_EXCEEDED, true"
     })
-    void onlyTheResultThatTheLessonPredictsIsKeptAndNeverATimeout(String predicted, Verdict verdict, boolean isKept) {
+    void onlyTheResultThatTheLessonPredictsIsKept(String predicted, Verdict verdict, boolean isKept) {
         var code = Submission.of(new Slug("two-sum"), Language.PYTHON, "pass");
         var expected = new LinkedHashMap<>(Map.of("verdict", predicted));
         var claim = new JudgeClaim(
