@@ -116,7 +116,7 @@ final class RecordedPractice {
                     .orElseThrow()
                     .startedOn();
             var practice = context.practice(content, store.journal());
-            var history = practice.history(started, MOMENT);
+            var history = practice.history(practice.now().exercises().keySet(), started, MOMENT);
             var remembered = practice.now();
             Map<String, ReviewState> memories = new HashMap<>();
             remembered.exercises().forEach((id, known) -> memories.put(id.shortText(), known.memory()));
@@ -179,7 +179,7 @@ final class RecordedPractice {
     /// What a reader sees of a page's main part. Leaves out the time of each test, which the export
     /// has, and drawings, whose numbers are in a table below them.
     static String text(String html) {
-        return html.replaceFirst("(?s).*<main[^>]*>", "")
+        return html.replaceFirst("(?s)\\A.*<main[^>]*>", "")
                 .replaceFirst("(?s)</main>.*", "")
                 .replaceAll("(?s)<figure class=\"strip\">.*?</figure>", "")
                 .replaceAll("(?s)<(script|style|svg)\\b.*?</\\1>", "")

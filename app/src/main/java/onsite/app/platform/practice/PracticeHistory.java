@@ -193,14 +193,9 @@ public final class PracticeHistory {
         return exercises.find(id).map(InterviewSkillArea::of).orElse(InterviewSkillArea.CODING);
     }
 
-    /// The planner's input.
+    /// The planner's input, without the finished exercises that it won't ask about.
     ///
     /// @param startedOn the first day of the plan
-    public StudyHistory history(LocalDate startedOn, Instant now) {
-        return history(now().exercises().keySet(), startedOn, now);
-    }
-
-    /// The planner's input, without the finished exercises that it won't ask about.
     public StudyHistory history(Collection<ExerciseId> planned, LocalDate startedOn, Instant now) {
         PracticeSnapshot remembered = now();
         Map<ExerciseId, Past> past = new HashMap<>();

@@ -266,7 +266,7 @@ class PracticeHistoryTest {
         assertThat(remembered.on(LocalDate.of(2026, 11, 24)).minutesInAll()).isEqualTo(65);
         assertThat(remembered.minutes())
                 .isEqualTo(Map.of(InterviewSkillArea.DESIGN, 75, InterviewSkillArea.CODING, 25));
-        var ahead = history.history(LocalDate.of(2026, 11, 24), later);
+        var ahead = history.history(history.now().exercises().keySet(), LocalDate.of(2026, 11, 24), later);
         assertThat(ahead.past()).containsKeys(question, ExerciseId.own("maze"));
         assertThat(ahead.mastery()).containsKeys("graphs", "infrastructure");
 
@@ -281,7 +281,7 @@ class PracticeHistoryTest {
         review(Rating.GOOD, NOON);
         submitted(Judgements.accepted(), NOON);
 
-        var ahead = history.history(LocalDate.of(2026, 11, 24), NOON);
+        var ahead = history.history(history.now().exercises().keySet(), LocalDate.of(2026, 11, 24), NOON);
 
         assertThat(history.now().minutes()).isEqualTo(Map.of(InterviewSkillArea.CODING, 10));
         assertThat(ahead.minutesDone()).isEqualTo(Map.of(LocalDate.of(2026, 11, 24), 11));
@@ -292,7 +292,8 @@ class PracticeHistoryTest {
         submitted(Judgements.accepted(), NOON);
         submitted(Judgements.wrong(), NOON.plus(Duration.ofDays(3)));
 
-        assertThat(history.history(LocalDate.of(2026, 11, 24), NOON).past())
+        assertThat(history.history(history.now().exercises().keySet(), LocalDate.of(2026, 11, 24), NOON)
+                        .past())
                 .containsEntry(ExerciseId.problem(TWO_SUM), new Past(LocalDate.of(2026, 11, 27), 1, true));
     }
 
@@ -319,7 +320,9 @@ class PracticeHistoryTest {
         assertThat(DueCardQueue.of(history.now(), ALL.decks(), history, NOON.plus(Duration.ofDays(60)))
                         .due())
                 .isEmpty();
-        assertThat(history.history(LocalDate.of(2026, 11, 1), NOON).past()).containsKey(ExerciseId.card(gone));
+        assertThat(history.history(history.now().exercises().keySet(), LocalDate.of(2026, 11, 1), NOON)
+                        .past())
+                .containsKey(ExerciseId.card(gone));
     }
 
     @Test

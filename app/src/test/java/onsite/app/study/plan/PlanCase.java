@@ -157,18 +157,7 @@ record PlanCase(Company company, Level level, int days, Plan plan) {
     private static List<PlanCase> of(LoadedContent content, Path folder, List<StoredInterviewTarget> targets) {
         List<PlanCase> cases = new ArrayList<>();
         try (Store store = Store.open(folder.resolve("onsite.db"))) {
-            ExerciseRegistry exercises = Feature.exercises(FeatureRegistry.ALL, CONTENT, store.journal());
-            exercises.all().forEach(exercise -> EXERCISES.put(exercise.id(), exercise));
-            var planning = new StudyPlanService(
-                    content,
-                    new PracticeHistory(
-                            store.journal(),
-                            new MockRoundHistory(store.journal().sessions()),
-                            exercises,
-                            new ReviewScheduler(SchedulerSettings.DEFAULT),
-                            ZoneOffset.UTC,
-                            () -> Instant.parse("2100-01-01T00:00:00Z")),
-                    Clock.fixed(MONDAY.atTime(12, 0).toInstant(ZoneOffset.UTC), ZoneOffset.UTC));
+            StudyPlanService planning = planning(content, store);
             for (StoredInterviewTarget target : targets) {
                 Company company =
                         planning.company(target.company().orElseThrow()).orElseThrow();
@@ -177,6 +166,21 @@ record PlanCase(Company company, Level level, int days, Plan plan) {
             }
         }
         return cases;
+    }
+
+    static StudyPlanService planning(LoadedContent content, Store store) {
+        ExerciseRegistry exercises = Feature.exercises(FeatureRegistry.ALL, CONTENT, store.journal());
+        exercises.all().forEach(exercise -> EXERCISES.put(exercise.id(), exercise));
+        return new StudyPlanService(
+                content,
+                new PracticeHistory(
+                        store.journal(),
+                        new MockRoundHistory(store.journal().sessions()),
+                        exercises,
+                        new ReviewScheduler(SchedulerSettings.DEFAULT),
+                        ZoneOffset.UTC,
+                        () -> Instant.parse("2100-01-01T00:00:00Z")),
+                Clock.fixed(MONDAY.atTime(12, 0).toInstant(ZoneOffset.UTC), ZoneOffset.UTC));
     }
 
     static StoredInterviewTarget target(Slug company, Level level, int days, int minutes, Optional<String> list) {

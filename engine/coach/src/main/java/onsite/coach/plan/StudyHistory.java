@@ -9,7 +9,7 @@ import onsite.exercise.ExerciseId;
 /// A candidate's practice history.
 ///
 /// @param startedOn the first day of the plan; its weeks count from there
-/// @param past their history with each exercise and card, including deleted ones
+/// @param past their history with at least the exercises and cards to plan
 /// @param minutesDone by day
 /// @param mastery by topic, from 0 to 1; unknown for topics that aren't in the map
 public record StudyHistory(
