@@ -25,10 +25,12 @@ final class ProblemIndex {
     private final Map<String, Entry> byNeetCodeSlug = new HashMap<>();
 
     /// @param titles LeetCode's, other well-known ones, and ours
+    /// @param splitTitles in the same order
     /// @param entryPoints the [ProblemName#key] of each function or class that a solution may declare
-    record Entry(int number, Problem problem, List<String> titles, Set<String> entryPoints) {
+    record Entry(
+            int number, Problem problem, List<String> titles, List<TitleWords> splitTitles, Set<String> entryPoints) {
         boolean resembles(ProblemName name) {
-            return titles.stream().anyMatch(name::abbreviates);
+            return splitTitles.stream().anyMatch(name.split()::abbreviates);
         }
 
         boolean isSolvedBy(Set<String> identifiers) {
@@ -68,8 +70,7 @@ final class ProblemIndex {
     }
 
     /// If a title comes before the number in `aliases`, it's LeetCode's, and our name may mean something else
-    /// elsewhere:
-    /// our Combination Sum is their Combination Sum II.
+    /// elsewhere: our Combination Sum is their Combination Sum II.
     private void add(int number, Problem problem) {
         List<String> titles = new ArrayList<>(problem.aliases());
         titles.removeIf(
@@ -77,7 +78,8 @@ final class ProblemIndex {
         boolean isRenamed = !titles.getFirst().startsWith("LeetCode ");
         titles.removeIf(alias -> alias.startsWith("LeetCode "));
         titles.add(isRenamed ? titles.size() : 0, problem.name());
-        var entry = new Entry(number, problem, titles, entryPoints(problem));
+        var entry = new Entry(
+                number, problem, titles, titles.stream().map(TitleWords::of).toList(), entryPoints(problem));
         byNumber.put(number, entry);
         List<String> theirs = isRenamed ? titles.subList(0, titles.size() - 1) : titles;
         theirs.forEach(title -> byTitle.put(ProblemName.key(title), entry));

@@ -169,7 +169,7 @@ final class ProblemMatcher {
     private static boolean confirms(Mention mention, Entry entry) {
         ProblemName name = mention.name();
         return entry.resembles(name)
-                || entry.titles().stream().anyMatch(name::beginsWith)
+                || entry.splitTitles().stream().anyMatch(name.split()::beginsWith)
                 || entry.isSolvedBy(identifiers(mention))
                 || (!name.hasEnglishTitle()
                         && (mention.file().isEmpty() || !name.title().isEmpty()));
@@ -209,8 +209,8 @@ final class ProblemMatcher {
     private Optional<SolvedProblem> bySimilarTitle(Mention mention) {
         ProblemName name = mention.name();
         List<Entry> similar = index.all()
-                .filter(entry ->
-                        entry.resembles(name) || name.beginsWith(entry.titles().getFirst()))
+                .filter(entry -> entry.resembles(name)
+                        || name.split().beginsWith(entry.splitTitles().getFirst()))
                 .toList();
         if (!similar.isEmpty() && ProblemName.words(name.title()).size() > 1) {
             return ask(mention, similar);

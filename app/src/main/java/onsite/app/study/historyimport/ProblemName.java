@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 ///
 /// @param number 0 if there is none
 /// @param title the rest; may be empty
-record ProblemName(String text, int number, String title) {
+record ProblemName(String text, int number, String title, TitleWords split) {
     private static final Pattern NUMBER_FIRST =
             Pattern.compile("[_\\[#]?(?i:leet[-_ ]?code|lc|problem|question|no|[lnpqs])?[-_. #]{0,2}0*([1-9]\\d{0,3})"
                     + "(?![-_.]\\d\\d[-_.]\\d)(?:$|[-_.:,)\\]\\s–—]+|(?=[A-Z]|\\P{ASCII}))(.*)");
@@ -29,8 +29,13 @@ record ProblemName(String text, int number, String title) {
 
     private static final Pattern WORD_BOUNDARY =
             Pattern.compile("[^A-Za-z0-9]+|(?<=[a-z])(?=[A-Z0-9])|(?<=[A-Z0-9])(?=[A-Z][a-z])");
+    private static final Pattern IGNORED = Pattern.compile("[ _-]i$|[^a-z0-9]");
     private static final Set<String> FILLERS = Set.of("a", "an", "the", "of", "in", "to", "and", "from", "with");
     private static final Map<String, String> SEQUELS = Map.of("2", "ii", "3", "iii", "4", "iv");
+
+    ProblemName(String text, int number, String title) {
+        this(text, number, title, TitleWords.of(title));
+    }
 
     static ProblemName parse(String text) {
         if (text.length() > 500) {
@@ -61,15 +66,14 @@ record ProblemName(String text, int number, String title) {
 
     /// False for a translated title, too.
     boolean hasEnglishTitle() {
-        return !key(title).isEmpty()
+        return !split.key().isEmpty()
                 && title.codePoints().noneMatch(point -> point > 0x36f && Character.isLetter(point));
     }
 
     /// Equal for all spellings of a title.
     static String key(String title) {
-        return title.toLowerCase(Locale.ROOT)
-                .replaceAll("[ _-]i$|[^a-z0-9]", "")
-                .replaceFirst("^three", "3");
+        String key = IGNORED.matcher(title.toLowerCase(Locale.ROOT)).replaceAll("");
+        return key.startsWith("three") ? "3" + key.substring("three".length()) : key;
     }
 
     /// The words that tell titles apart, in lower case, with a sequel's number in Roman numerals.
@@ -82,21 +86,12 @@ record ProblemName(String text, int number, String title) {
                 .toList();
     }
 
-    /// Whether the title is a short form of another, as `Max Depth` is of `Maximum Depth of Binary Tree`.
+    static boolean numbersSequel(String word) {
+        return SEQUELS.containsValue(word);
+    }
+
+    /// Whether the title is a short form of another.
     boolean abbreviates(String other) {
-        List<String> mine = words(title.replaceAll("BST|\\bbst\\b", " binary search tree "));
-        List<String> theirs = words(other.replace("BST", "binary search tree"));
-        return !mine.isEmpty()
-                && sequel(mine).equals(sequel(theirs))
-                && mine.stream().allMatch(word -> theirs.stream().anyMatch(full -> (full + "s").startsWith(word)));
-    }
-
-    /// Whether the title is another one with a remark after it, such as `Two Sum (hash map)`.
-    boolean beginsWith(String other) {
-        return key(title).startsWith(key(other)) && sequel(words(title)).equals(sequel(words(other)));
-    }
-
-    private static List<String> sequel(List<String> words) {
-        return words.stream().filter(SEQUELS::containsValue).toList();
+        return split.abbreviates(TitleWords.of(other));
     }
 }
