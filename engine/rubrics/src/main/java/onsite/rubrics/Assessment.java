@@ -68,7 +68,7 @@ public record Assessment(
                 .skip(1) // the opening question
                 .filter(each ->
                         each.isIgnored() || (isFollowUp(each.interviewer()) && Declining.matches(each.candidate())))
-                .map(each -> each.interviewer().replaceFirst("(?s).*" + Answer.FOLLOW_UP, ""))
+                .map(each -> each.interviewer().replaceFirst("(?s)^.*" + Answer.FOLLOW_UP, ""))
                 .toList();
     }
 

@@ -21,6 +21,7 @@ public final class UnitCalculator {
     private static final String SUPERSCRIPTS = "⁰¹²³⁴⁵⁶⁷⁸⁹";
     private static final Pattern ROUGHLY =
             Pattern.compile("[~≈<>]|(?i)\\b(about|around|roughly|approx(imately)?|under|over|say)\\b(?=\\s*[\\d.])");
+    private static final Pattern SUPERSCRIPT_POWER = Pattern.compile("[" + SUPERSCRIPTS + "]+");
     private static final Pattern EXPONENT = Pattern.compile("\\d+(\\.\\d+)?");
     private static final Pattern FACTOR_SUFFIX = Pattern.compile("[xX](?!\\s*[\\d(.]|\\p{L})");
     private static final Pattern WORD = Pattern.compile("[\\p{L}][\\p{L}\\d-]*");
@@ -76,7 +77,7 @@ public final class UnitCalculator {
 
     /// Strips words such as "roughly", and rewrites every power with `^`.
     private static String plain(String text) {
-        return Pattern.compile("[" + SUPERSCRIPTS + "]+")
+        return SUPERSCRIPT_POWER
                 .matcher(ROUGHLY.matcher(text).replaceAll("").replace("**", "^"))
                 .replaceAll(power -> {
                     var digits = new StringBuilder("^");

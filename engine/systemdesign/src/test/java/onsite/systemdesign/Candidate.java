@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import onsite.coach.session.TimedEvent;
 import onsite.exercise.Slug;
@@ -17,6 +18,8 @@ import onsite.systemdesign.DesignEvent.ModelTurn;
 
 /// Goes through an interview as the pages do, with real runs.
 final class Candidate {
+    private static final Map<String, String> USUAL_SCALES = new ConcurrentHashMap<>();
+
     static final DesignInterviewCatalog ALL = DesignInterviewCatalog.read(Path.of("../../content"));
 
     private final DesignInterview interview;
@@ -46,7 +49,7 @@ final class Candidate {
 
     /// With a senior's own numbers, and the budget that they get.
     Candidate(String design) {
-        this(design, ScaleRandomizer.text(usual(interview(design))));
+        this(design, USUAL_SCALES.computeIfAbsent(design, _ -> ScaleRandomizer.text(usual(interview(design)))));
     }
 
     /// In an interview without a reader, whose multiple-choice questions count.

@@ -1,6 +1,5 @@
 package onsite.simulation.run;
 
-import java.util.Arrays;
 import java.util.List;
 
 /// Counts times in buckets that are at most 0.4% wide, from a nanosecond to weeks.
@@ -63,23 +62,21 @@ final class Histogram {
         return sum;
     }
 
-    /// A copy that only takes the memory it needs.
+    /// A read-only copy that only takes the memory it needs.
     Histogram compact() {
-        int from = total == 0 ? 0 : bucket(least);
-        int to = total == 0 ? 0 : bucket(most) + 1;
-        var copy = new Histogram(from, Arrays.copyOfRange(counts, from, to));
-        copy.total = total;
-        copy.sum = sum;
-        copy.least = least;
-        copy.most = most;
-        return copy;
+        return merged(List.of(this));
     }
 
+    /// The result is read-only: it has no buckets beyond those that the parts use.
     static Histogram merged(List<Histogram> parts) {
-        var all = new Histogram();
-        for (Histogram part : parts) {
-            for (int i = 0; i < part.counts.length; i++) {
-                all.counts[part.offset + i] += part.counts[i];
+        List<Histogram> used = parts.stream().filter(part -> part.total > 0).toList();
+        int from = used.stream().mapToInt(part -> bucket(part.least)).min().orElse(0);
+        int to = used.stream().mapToInt(part -> bucket(part.most) + 1).max().orElse(0);
+        var all = new Histogram(from, new int[to - from]);
+        for (Histogram part : used) {
+            int last = bucket(part.most);
+            for (int bucket = bucket(part.least); bucket <= last; bucket++) {
+                all.counts[bucket - from] += part.counts[bucket - part.offset];
             }
             all.total += part.total;
             all.sum += part.sum;
