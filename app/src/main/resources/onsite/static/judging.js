@@ -26,6 +26,8 @@ export async function handIn({ slug, language, source, files, stated, inputs, sc
 
 const NO_WORKER = "No worker is available to judge your code, so it's saved until one starts. Tell whoever runs this server";
 
+const FOLLOW_UPS = "Checking for follow-ups…";
+
 const steps = {
   queued: ({ ahead, noWorker }) => {
     if (noWorker) return NO_WORKER;
@@ -48,10 +50,11 @@ const losses = {
  * Follows one run. It calls `onStep(words, share)` for each step and `onVerdict()` as soon as the verdict
  * is known, perhaps with its explanation. If the explanation comes later, it calls `onExplained()`. If
  * there will be no verdict, it calls `onLoss(name, words)` with `postponed`, `noWorker` or `lost`, and a sentence.
+ * Before that, `onAccepted()` says that the code has passed, while its follow-ups are still running.
  *
  * @returns a function that stops following
  */
-export function follow(id, { onStep, onVerdict, onExplained, onLoss }) {
+export function follow(id, { onStep, onVerdict, onExplained, onLoss, onAccepted = () => onStep(`Accepted. ${FOLLOW_UPS}`, 1) }) {
   let events;
   let retry;
   let failures = 0;
@@ -73,6 +76,10 @@ export function follow(id, { onStep, onVerdict, onExplained, onLoss }) {
         if (!shown) onStep(words(data), name === "running" && data.total > 0 ? data.done / data.total : 0);
       });
     }
+    events.addEventListener("accepted", () => {
+      failures = 0;
+      if (!shown) onAccepted();
+    });
     events.addEventListener("explaining", () => {
       failures = 0;
       shown ??= onVerdict();
@@ -113,10 +120,17 @@ export function makeProgress(why) {
     const isPreparing = seconds >= 3 && /^(Sending|Waiting|Compiling)/.test(words);
     byId("progress-words").textContent = words + (seconds >= 2 ? ` (${seconds} s)` : "") + (isPreparing ? `. ${why}` : "");
   }
+  function showOnly(shown) {
+    for (const id of ["progress", "passed", "result"]) byId(id).hidden = id !== shown;
+  }
+  function stopAt(shown) {
+    clearInterval(ticking);
+    ticking = 0;
+    showOnly(shown);
+  }
   return {
     show(step, share) {
-      byId("progress").hidden = false;
-      byId("result").hidden = true;
+      showOnly("progress");
       words = step;
       if (!ticking) {
         began = Date.now();
@@ -125,12 +139,13 @@ export function makeProgress(why) {
       tell();
       byId("progress-fill").value = share;
     },
-    end() {
-      clearInterval(ticking);
-      ticking = 0;
-      byId("progress").hidden = true;
-      byId("result").hidden = false;
+    accepted() {
+      byId("passed-verdict").textContent = "Accepted";
+      byId("passed-words").textContent = FOLLOW_UPS;
+      stopAt("passed");
+      say("Accepted");
     },
+    end: () => stopAt("result"),
   };
 }
 

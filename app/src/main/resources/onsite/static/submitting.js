@@ -92,6 +92,7 @@ export function makeSubmitting({ exercise, language, stated, files, drafts, open
     const giveUp = (error) => runs.finish(run) && fail(error);
     return follow(run.id, {
       onStep: (words, share) => progress.show(words.replace("tests", exercise.counted), share),
+      onAccepted: progress.accepted,
       onVerdict: () => showVerdict(run).catch(giveUp),
       onExplained: () => showExplanation(run.id),
       onLoss: (_, words) => {

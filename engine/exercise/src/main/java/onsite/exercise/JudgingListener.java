@@ -25,7 +25,13 @@ public interface JudgingListener {
     /// have been busy.
     default void remeasuring() {}
 
-    /// The verdict is known, and the judge starts looking for an explanation. Not called if there
+    /// The code is accepted, and the judge starts on the follow-ups. Show this, but don't rate it yet: a follow-up
+    /// may reveal brute force. Called only for coding problems, and not always.
+    ///
+    /// @param testsPassed those of the problem's standard version
+    default void accepted(int testsPassed) {}
+
+    /// The verdict and any follow-up are known, and the judge starts looking for an explanation. Not called if there
     /// is nothing to explain.
     ///
     /// @param verdict the judgement so far: the smallest counterexample and measurements may still

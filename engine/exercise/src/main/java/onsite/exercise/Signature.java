@@ -179,7 +179,13 @@ public sealed interface Signature {
         }
 
         public Optional<Method> method(String name) {
-            return methods.stream().filter(m -> m.name().equals(name)).findFirst();
+            // A stream would be slow: generating tests looks up millions of calls.
+            for (Method method : methods) {
+                if (method.name().equals(name)) {
+                    return Optional.of(method);
+                }
+            }
+            return Optional.empty();
         }
     }
 

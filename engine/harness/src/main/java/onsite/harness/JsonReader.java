@@ -154,19 +154,26 @@ final class JsonReader {
 
     String readString() {
         expect('"');
-        var value = new StringBuilder();
-        while (!skip('"')) {
-            if (skip('\\')) {
-                appendEscape(value, (char) text[at++]);
-            } else {
-                int start = at;
-                while (text[at] != '"' && text[at] != '\\') {
-                    at++;
-                }
-                value.append(new String(text, start, at - start, StandardCharsets.UTF_8));
-            }
+        String start = readUnescaped();
+        if (skip('"')) {
+            return start;
         }
+        var value = new StringBuilder(start);
+        while (skip('\\')) {
+            appendEscape(value, (char) text[at++]);
+            value.append(readUnescaped());
+        }
+        expect('"');
         return value.toString();
+    }
+
+    /// Reads up to the next quote or backslash.
+    private String readUnescaped() {
+        int start = at;
+        while (text[at] != '"' && text[at] != '\\') {
+            at++;
+        }
+        return new String(text, start, at - start, StandardCharsets.UTF_8);
     }
 
     private void appendEscape(StringBuilder value, char escape) {

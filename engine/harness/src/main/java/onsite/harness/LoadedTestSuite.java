@@ -5,10 +5,12 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import onsite.exercise.Parameter;
@@ -31,7 +33,13 @@ final class LoadedTestSuite {
     private final @Nullable Method check;
 
     /// A test whose input is canonical JSON.
-    record SerializedTest(String kind, int size, String name, String input) {}
+    ///
+    /// @param followUp the question that it raises; empty if it's within the problem's standard version
+    record SerializedTest(String kind, int size, String name, String input, String followUp) {
+        SerializedTest(String kind, int size, String name, String input) {
+            this(kind, size, name, input, "");
+        }
+    }
 
     private LoadedTestSuite(Signature signature, TestSuite suite) {
         this.signature = signature;
@@ -94,25 +102,32 @@ final class LoadedTestSuite {
         return collected;
     }
 
-    /// Streams the tests one at a time, so that they never have to fit into memory together.
+    /// Streams the author's tests, and the input shapes that a verdict needs. They never have to fit into memory
+    /// together.
     void tests(Consumer<SerializedTest> receiver) {
         Suite defined = defined();
+        Set<Suite.TestInput> standard = new HashSet<>();
         for (Suite.TestInput test : defined.tests()) {
-            receiver.accept(new SerializedTest(
-                    test.kind().name().toLowerCase(Locale.ROOT), test.size(), test.name(), input(test)));
-        }
-        if (known == null) {
-            shapes(defined).all().forEach(receiver);
-            return;
+            String input = input(test);
+            Optional<String> question = followUp(input);
+            if (question.isEmpty()) {
+                standard.add(test);
+            }
+            String kind = test.kind().name().toLowerCase(Locale.ROOT);
+            receiver.accept(new SerializedTest(kind, test.size(), test.name(), input, question.orElse("")));
         }
         // The verdict needs a full set of input shapes within the limits of the problem's standard version.
-        Suite inside = defined.within(input -> isKnown(written(input.arguments())));
+        Suite inside = known == null ? defined : defined.within(standard::contains);
         shapes(inside, this::isKnown).all().forEach(receiver);
-        for (SerializedTest test : shapes(defined).all()) {
-            if (!isKnown(test.input())) {
-                String name = test.size() > 0 ? test.name() : "follow-up " + test.name();
-                receiver.accept(new SerializedTest(test.kind(), test.size(), name, test.input()));
-            }
+    }
+
+    /// Streams the input shapes that go beyond the problem's standard version.
+    void followUpShapes(Consumer<SerializedTest> receiver) {
+        for (SerializedTest test : shapes(defined()).all()) {
+            String name = test.size() > 0 ? test.name() : "follow-up " + test.name();
+            followUp(test.input())
+                    .map(question -> new SerializedTest(test.kind(), test.size(), name, test.input(), question))
+                    .ifPresent(receiver);
         }
     }
 

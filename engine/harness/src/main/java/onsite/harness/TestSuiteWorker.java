@@ -24,7 +24,8 @@ import onsite.exercise.Signature;
 ///
 /// | request | lines | reply |
 /// |---|---|---|
-/// | `tests` | | for each test `test`, its kind, size, name and input, each on a line; then `ok` |
+/// | `tests` | | for each test `test`, its kind, size, name, input and follow-up question, each on a line; then `ok` |
+/// | `follow-up-shapes` | | the same |
 /// | `spare` | a count | for each extra random input `test` and the input; then `ok` |
 /// | `valid` | input | `ok` or `no` |
 /// | `has-known` | | `ok`, or `no` if every valid input is part of the problem's standard version |
@@ -79,6 +80,10 @@ public final class TestSuiteWorker {
                     suite.tests(test -> sendTest(replies, test));
                     yield "ok";
                 }
+                case "follow-up-shapes" -> {
+                    suite.followUpShapes(test -> sendTest(replies, test));
+                    yield "ok";
+                }
                 case "spare" -> {
                     for (String input : suite.spare(in.requireCount())) {
                         send(replies, "test");
@@ -129,11 +134,12 @@ public final class TestSuiteWorker {
 
     private static void sendTest(OutputStream replies, LoadedTestSuite.SerializedTest test) {
         try {
-            send(replies, "test");
-            send(replies, test.kind());
-            send(replies, String.valueOf(test.size()));
-            send(replies, test.name());
-            send(replies, test.input());
+            write(replies, "test");
+            write(replies, test.kind());
+            write(replies, String.valueOf(test.size()));
+            write(replies, test.name());
+            write(replies, test.input());
+            write(replies, test.followUp());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

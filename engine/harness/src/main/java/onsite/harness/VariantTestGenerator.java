@@ -3,9 +3,11 @@ package onsite.harness;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -135,11 +137,17 @@ final class VariantTestGenerator {
 
     private List<LoadedTestSuite.SerializedTest> large() {
         Set<String> profiles = new HashSet<>();
+        Map<Family, Long> richness = new HashMap<>();
         for (Family family : suite.scaleFamilies()) {
-            profiles.add(Profile.of(family.make(family.largest())));
+            Input largest = family.make(family.largest());
+            profiles.add(Profile.of(largest));
+            richness.put(family, Profile.richness(largest));
         }
         var tests = new ArrayList<LoadedTestSuite.SerializedTest>();
-        List<Family> families = richestFirst();
+        // The families with the most distinct values come first, because those can take on any shape.
+        var families = new ArrayList<>(suite.scaleFamilies());
+        families.sort(Comparator.comparingLong((Family family) -> richness.getOrDefault(family, 0L))
+                .reversed());
         int found = 0;
         for (Variant<Input> variant : Variants.of(signature)) {
             for (Family family : families) {
@@ -194,14 +202,6 @@ final class VariantTestGenerator {
 
     private static LoadedTestSuite.SerializedTest test(Family family, Variant<Input> variant, int size, String json) {
         return new LoadedTestSuite.SerializedTest("shape", size, name(family, variant) + " n=" + size, json);
-    }
-
-    /// The scale families with the most distinct values first, because those can take on any shape.
-    private List<Family> richestFirst() {
-        return suite.scaleFamilies().stream()
-                .sorted(Comparator.comparingLong((Family family) -> Profile.richness(family.make(family.largest())))
-                        .reversed())
-                .toList();
     }
 
     /// Generates small tests, alternating between more of the package's random tests, reshaped ones, and

@@ -123,13 +123,13 @@ public final class Suite {
 
     /// The same families, without tests. A scale family ends at its largest size that passes the
     /// filter, and is left out if none does.
-    public Suite within(Predicate<Input> filter) {
+    public Suite within(Predicate<TestInput> filter) {
         var within = new Suite();
         within.randomFamilies.addAll(randomFamilies);
         for (Family family : scaleFamilies) {
             tests.reversed().stream()
                     .filter(test -> test.name().equals(family.name() + " n=" + test.size()))
-                    .filter(test -> filter.test(test.input().get()))
+                    .filter(filter)
                     .findFirst()
                     .map(test -> new Family(family.name(), test.size(), family.generator()))
                     .ifPresent(within.scaleFamilies::add);

@@ -127,9 +127,9 @@ public final class Values {
     /// Requires every number to lie between `low` and `high`.
     public static void requireAll(int[] values, int low, int high, String name) {
         for (int value : values) {
-            require(
-                    value >= low && value <= high,
-                    name + " has numbers from " + low + " to " + high + ", not " + value);
+            if (value < low || value > high) {
+                throw new InvalidInput(name + " has numbers from " + low + " to " + high + ", not " + value);
+            }
         }
     }
 }

@@ -51,6 +51,14 @@ record BannedTechniqueCheck(ReferenceSolutionRunner solutions, ExtraMemoryMeter 
         }
     }
 
+    /// Whether the code allocates something growable, although the problem allows only O(1) space.
+    static boolean mayUseBannedMemory(VerdictExplainer.JudgedRun judged) {
+        return judged.problem().limits().bans().contains(BannedTechnique.EXTRA_MEMORY)
+                && new BannedCodeScanner(judged.submission(), judged.problem().signature())
+                        .find(BannedTechnique.EXTRA_MEMORY)
+                        .isPresent();
+    }
+
     /// The first of the follow-up bans that accepted code breaks.
     Optional<FollowUp> followUp(VerdictExplainer.JudgedRun judged)
             throws IOException, InterruptedException, BrokenPackageException {

@@ -82,12 +82,18 @@ record FollowUpQuestionFinder(
             return new Asked(known, Optional.of(worst.run()), worst.growth(), Optional.empty());
         }
         JudgedRun all = known.followedBy(tried.run());
-        if (known.cases().stream().allMatch(test -> test.size() < WEIGHABLE_SIZE_MIN)) {
+        if (mayReject(known)) {
             banEnforcer.enforce(all);
         }
         return all.conclusion().verdict() == Verdict.ACCEPTED
                 ? new Asked(all, Optional.empty(), Optional.empty(), banEnforcer.followUp(all))
                 : Asked.nothing(all);
+    }
+
+    /// Whether the verdict has to wait for the follow-up tests, because only they can show banned extra memory.
+    static boolean mayReject(JudgedRun known) {
+        return known.cases().stream().allMatch(test -> test.size() < WEIGHABLE_SIZE_MIN)
+                && BannedTechniqueCheck.mayUseBannedMemory(known);
     }
 
     /// @param growth if that had to be measured

@@ -153,7 +153,7 @@ final class JudgingPipeline {
                 var timings =
                         new Judgement.Timings(compiled, Duration.ZERO, Duration.ofNanos(System.nanoTime() - began));
                 yield Judgement.compileError(
-                        submission, messages, known(cases).size(), timings, sandbox.apply(submission.language()));
+                        submission, messages, cases.size(), timings, sandbox.apply(submission.language()));
             }
             case Compilation.Done(Program program) -> run(task, program, cases, compiled, began);
         };
@@ -162,11 +162,8 @@ final class JudgingPipeline {
     private List<TestCase> cases(Problem problem, Language language, TestScope scope)
             throws IOException, InterruptedException, BrokenPackageException {
         return switch (scope) {
-            case TestScope.All all -> tests.of(problem, language);
-            case TestScope.Samples samples ->
-                tests.of(problem).stream()
-                        .filter(test -> test.kind() == TestCase.Kind.SAMPLE)
-                        .toList();
+            case TestScope.All all -> tests.forVerdict(problem, language);
+            case TestScope.Samples samples -> TestCase.examples(problem);
             case TestScope.Custom(List<String> inputs) -> {
                 List<String> answers = reference.answer(problem, inputs);
                 var cases = new ArrayList<TestCase>();
@@ -179,14 +176,10 @@ final class JudgingPipeline {
         };
     }
 
-    private static List<TestCase> known(List<TestCase> tests) {
-        return tests.stream().filter(TestCase::countsForVerdict).toList();
-    }
-
     private Judgement run(Task task, Program program, List<TestCase> given, Duration compiled, long began)
             throws IOException, InterruptedException, BrokenPackageException {
         Submission submission = task.submission();
-        VerdictExplainer.JudgedRun judged = firstRun(task, program, known(given));
+        VerdictExplainer.JudgedRun judged = firstRun(task, program, given);
         List<TestCase> cases = judged.cases();
         if (!task.limitIsGiven() && isTooSlow(judged)) {
             task.progress().remeasuring();
@@ -212,12 +205,7 @@ final class JudgingPipeline {
         }
         FollowUpQuestionFinder.Asked asked = FollowUpQuestionFinder.Asked.nothing(judged);
         if (all && conclusion.verdict() == Verdict.ACCEPTED) {
-            List<TestCase> beyond =
-                    given.stream().filter(test -> !test.countsForVerdict()).toList();
-            asked = followUps.ask(judged, beyond, task.cpuLimit());
-            if (asked.broken().isPresent() && asWritten.orElse(null) instanceof Compilation.Done(Program original)) {
-                asked = followUps.ask(continuedBy(original, judged), beyond, task.cpuLimit());
-            }
+            asked = askFollowUps(task, judged, asWritten);
         }
         RunLog log = asked.passed().log();
         var timings = new Judgement.Timings(compiled, log.elapsed(), Duration.ofNanos(System.nanoTime() - began));
@@ -231,6 +219,39 @@ final class JudgingPipeline {
             CheckedBuildDiagnosis.add(judged);
         }
         return judgement(judged, complexity, Optional.empty(), timings);
+    }
+
+    /// Tells the listener that the code is accepted, and then runs the follow-up tests. They keep the task's slot,
+    /// because they're timed.
+    ///
+    /// @param asWritten the code without any repairs, if it got some
+    private FollowUpQuestionFinder.Asked askFollowUps(
+            Task task, VerdictExplainer.JudgedRun accepted, Optional<Compilation<Program>> asWritten)
+            throws IOException, InterruptedException, BrokenPackageException {
+        if (isShownEarly(task, accepted)) {
+            task.progress().accepted(accepted.cases().size());
+        }
+        List<TestCase> beyond = tests.of(task.problem(), task.submission().language()).stream()
+                .filter(test -> !test.countsForVerdict())
+                .toList();
+        FollowUpQuestionFinder.Asked asked = followUps.ask(accepted, beyond, task.cpuLimit());
+        if (asked.broken().isPresent() && asWritten.orElse(null) instanceof Compilation.Done(Program original)) {
+            return followUps.ask(continuedBy(original, accepted), beyond, task.cpuLimit());
+        }
+        return asked;
+    }
+
+    /// An early verdict isn't stored, so a restart judges the code again. Close to the time limit, that could end
+    /// differently.
+    private boolean isShownEarly(Task task, VerdictExplainer.JudgedRun accepted)
+            throws IOException, InterruptedException, BrokenPackageException {
+        Problem problem = task.problem();
+        boolean hasMoreToCheck = !problem.limits().followUpBans().isEmpty() || tests.mayHaveFollowUps(problem);
+        long microsMax = task.cpuLimit().dividedBy(2).toNanos() / 1_000;
+        return hasMoreToCheck
+                && problem.levels().isEmpty()
+                && accepted.log().outcomes().stream().allMatch(outcome -> outcome.cpuMicros() < microsMax)
+                && !FollowUpQuestionFinder.mayReject(accepted);
     }
 
     /// The same results, with another program for any further runs.

@@ -90,7 +90,7 @@ final class ProblemWarmup implements AutoCloseable {
         }
         TestCase first;
         try (var _ = programRunner.awaitIdleSlot()) {
-            List<TestCase> cases = tests.of(problem, language);
+            List<TestCase> cases = tests.forVerdict(problem, language);
             first = cases.getFirst();
             runner.prepare(
                     problem.signature(), cases.stream().map(TestCase::input).toList());
@@ -98,6 +98,11 @@ final class ProblemWarmup implements AutoCloseable {
         try (var _ = programRunner.awaitIdleSlot()) {
             suites.ask(problem, suite -> suite.valid(first.input()));
             solutions.reference(problem);
+        }
+        try (var _ = programRunner.awaitIdleSlot()) {
+            runner.prepare(
+                    problem.signature(),
+                    tests.of(problem, language).stream().map(TestCase::input).toList());
         }
         try (var _ = programRunner.awaitIdleSlot()) {
             limits.refine(problem, language);

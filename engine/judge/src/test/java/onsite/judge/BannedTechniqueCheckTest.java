@@ -8,8 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import onsite.exercise.BannedTechnique;
 import onsite.exercise.Judgement;
+import onsite.exercise.JudgingListener;
 import onsite.exercise.Language;
 import onsite.exercise.Problem;
 import onsite.exercise.Submission;
@@ -123,6 +125,32 @@ class BannedTechniqueCheckTest {
             assertThat(judgement.verdict()).isEqualTo(Verdict.ACCEPTED);
             assertThat(judgement.followUp().isPresent()).isEqualTo(sample.breaks());
         }
+    }
+
+    static List<Sample> rejectedForMemory() throws IOException {
+        return weighed().stream()
+                .filter(sample ->
+                        sample.breaks() && sample.problem().limits().bans().contains(BannedTechnique.EXTRA_MEMORY))
+                .toList();
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @MethodSource("rejectedForMemory")
+    void codeThatOnlyLargerTestsRejectIsNeverShownAsAccepted(Sample sample) throws InterruptedException {
+        var wasAccepted = new AtomicBoolean();
+        var listener = new JudgingListener() {
+            @Override
+            public void accepted(int testsPassed) {
+                wasAccepted.set(true);
+            }
+        };
+
+        Judgement judgement =
+                Fixture.judge().judge(sample.problem(), sample.submission(), new TestScope.All(), listener);
+
+        assertThat(judgement.verdict()).isEqualTo(Verdict.MEMORY_LIMIT_EXCEEDED);
+        assertThat(wasAccepted).isFalse();
     }
 
     @Tag("long")

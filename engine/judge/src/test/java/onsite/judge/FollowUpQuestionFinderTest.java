@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import onsite.catalog.PackageReadResult;
 import onsite.catalog.ProblemPackage;
@@ -100,6 +102,51 @@ final class FollowUpQuestionFinderTest {
         assertThat(judgement.verdict()).isEqualTo(Verdict.ACCEPTED);
         assertThat(judgement.followUp()).isEmpty();
         assertThat(judgement.cases()).anyMatch(test -> test.name().equals("empty"));
+    }
+
+    /// Judges with tests that nobody has generated yet, and notes their files whenever the code is accepted.
+    private record FirstSubmission(Path generated, List<String> filesWhenAccepted) implements JudgingListener {
+        FirstSubmission(Path generated) {
+            this(generated, new ArrayList<>());
+        }
+
+        Judgement judge(Problem problem, String source, TestScope scope) throws IOException, InterruptedException {
+            Fixture.assumeInstalled(Language.PYTHON);
+            try (var judge = new Judge(Fixture.programRunner(), generated)) {
+                return judge.judge(problem, Submission.of(problem.slug(), Language.PYTHON, source), scope, this);
+            }
+        }
+
+        List<String> files() {
+            return List.of(
+                    Objects.requireNonNull(generated.resolve("tests").toFile().list()));
+        }
+
+        @Override
+        public void accepted(int testsPassed) {
+            filesWhenAccepted.addAll(files());
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void eachRunGeneratesOnlyTheTestsThatItNeeds(@TempDir Path generated) throws Exception {
+        Problem problem =
+                ProblemPackage.read(folder.resolve("spread")).problem().orElseThrow();
+        var first = new FirstSubmission(generated);
+
+        assertThat(first.judge(problem, python(RIGHT), new TestScope.Samples()).testsPassed())
+                .isOne();
+        assertThat(first.files()).isEmpty();
+
+        assertThat(first.judge(problem, python("3"), new TestScope.All()).verdict())
+                .isEqualTo(Verdict.WRONG_ANSWER);
+        assertThat(first.filesWhenAccepted()).isEmpty();
+
+        Judgement accepted = first.judge(problem, python("max(nums) - min(nums)"), new TestScope.All());
+        assertThat(first.filesWhenAccepted()).singleElement().asString().endsWith("-begun.gz");
+        assertThat(followUp(accepted).question()).isEqualTo("What if the list is empty?");
+        assertThat(first.files()).singleElement().asString().doesNotContain("begun");
     }
 
     @Test

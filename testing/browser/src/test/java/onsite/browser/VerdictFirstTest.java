@@ -58,6 +58,40 @@ final class VerdictFirstTest {
 
     @Tag("long")
     @Test
+    void acceptedIsShownBeforeTheFollowUpAndStaysInItsPlace(Stage stage) {
+        String slowOnLongLists = """
+        import time
+
+        class Solution:
+            def middle_node(self, head):
+                nodes = []
+                while head:
+                    nodes.append(head)
+                    head = head.next
+                if len(nodes) > 1000:
+                    time.sleep(3)
+                    return None
+                return nodes[len(nodes) // 2] if nodes else None
+        """;
+        try (Visit visit = stage.visit()
+                .openProblem("middle-of-list")
+                .write("Python", slowOnLongLists)
+                .submit()) {
+            Locator early = visit.page().locator("#passed .verdict");
+            early.waitFor();
+            var place = early.boundingBox();
+            assertThat(early).hasText("Accepted");
+
+            visit.seeVerdict("Accepted");
+
+            assertThat(early).isHidden();
+            assertThat(visit.page().locator("#verdict-line .gist")).containsText("Follow-up");
+            assertThat(visit.verdict().boundingBox()).usingRecursiveComparison().isEqualTo(place);
+        }
+    }
+
+    @Tag("long")
+    @Test
     void theSubmissionPageKeepsTheCodeInItsPlace(Stage stage) {
         try (Visit visit = submitted(stage)) {
             Page page = visit.page();

@@ -189,6 +189,7 @@ public record RemoteCommandRoutes(AppContext app, CommandContext surroundings, D
                 }
             }
             case SubmissionEvent.Remeasuring() -> progress.remeasuring();
+            case SubmissionEvent.Accepted(int testsPassed) -> progress.accepted(testsPassed);
             case SubmissionEvent.Explaining(var verdict) -> progress.explaining(verdict);
             case SubmissionEvent.Judged(var judgement) -> {
                 if (judgement.verdict() == Verdict.JUDGE_ERROR) {

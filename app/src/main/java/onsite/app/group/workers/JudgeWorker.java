@@ -170,16 +170,22 @@ public final class JudgeWorker implements AutoCloseable {
 
     /// @return false if another worker has to judge it
     boolean judge(SubmissionId id, int failures, Runnable leave) {
-        // Tells the servers immediately that the wait is over.
-        unsent.put(id, new SubmissionEvent.Compiling());
-        signaling.execute(() -> attempt(this::sendSteps));
+        report(id, new SubmissionEvent.Compiling()); // tells the servers that the wait is over
         int before = stalls.count();
         BooleanSupplier disturbed = () -> closing || stalls.count() > before;
         try {
-            return new JudgingJobAttempt(id, store, clock, step -> unsent.put(id, step), leave, disturbed)
+            return new JudgingJobAttempt(id, store, clock, step -> report(id, step), leave, disturbed)
                     .run(graders, failures);
         } finally {
             unsent.remove(id);
+        }
+    }
+
+    /// Test counts are sent at intervals, and everything else immediately.
+    private void report(SubmissionId id, SubmissionEvent step) {
+        unsent.put(id, step);
+        if (!(step instanceof SubmissionEvent.Running)) {
+            signaling.execute(() -> attempt(this::sendSteps));
         }
     }
 

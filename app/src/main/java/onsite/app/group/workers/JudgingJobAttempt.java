@@ -104,7 +104,7 @@ record JudgingJobAttempt(
     @Override
     public boolean isScored() {
         try {
-            return store.submissions().isOfRound(id);
+            return store.submissions().mayBeOfRound(id);
         } catch (DatabaseDownException | StoreBusyException _) {
             return true; // measuring does no harm
         }
@@ -128,6 +128,11 @@ record JudgingJobAttempt(
     @Override
     public void remeasuring() {
         steps.accept(new SubmissionEvent.Remeasuring());
+    }
+
+    @Override
+    public void accepted(int testsPassed) {
+        steps.accept(new SubmissionEvent.Accepted(testsPassed));
     }
 
     @Override

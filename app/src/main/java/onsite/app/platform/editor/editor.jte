@@ -141,6 +141,10 @@
       <div class="pane-body">
         <div role="tabpanel" id="panel-result" aria-labelledby="tab-result" tabindex="0">
           <div class="progress" id="progress" hidden><p class="words" id="progress-words"></p><progress id="progress-fill" value="0" aria-labelledby="progress-words"></progress></div>
+          <div class="verdict-line" id="passed" hidden>
+            <span class="verdict v-ac">${Icons.of("check")}<span id="passed-verdict"></span></span>
+            <span class="gist" id="passed-words"></span>
+          </div>
           <p class="notice bad" id="trouble" role="alert" hidden></p>
           !{var noResult = @`
           <div id="result" class="result blocks">

@@ -163,6 +163,11 @@ final class JudgingEventBroadcaster implements JudgingListener {
     }
 
     @Override
+    public void accepted(int testsPassed) {
+        tell(new SubmissionEvent.Accepted(testsPassed));
+    }
+
+    @Override
     public void explaining(Judgement verdict) {
         if (keep.test(verdict)) {
             tell(new SubmissionEvent.Explaining(verdict));

@@ -23,6 +23,10 @@ public sealed interface SubmissionEvent {
     /// The submission exceeded its time limit, so the judge is measuring again.
     record Remeasuring() implements SubmissionEvent {}
 
+    /// The code is accepted, and its follow-ups are running. The judgement is stored only with them, so that
+    /// nothing can rate it without them.
+    record Accepted(int testsPassed) implements SubmissionEvent {}
+
     /// The verdict is known and stored. Its explanation follows in the last event.
     ///
     /// @param verdict the judgement so far

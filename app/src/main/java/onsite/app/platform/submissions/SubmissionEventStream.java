@@ -20,9 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Streams one submission's server-sent events to one client: `queued`, `compiling`, `running`, `remeasuring`,
-/// `explaining`, and finally `verdict` or `postponed`.
+/// `accepted`, `explaining`, and finally `verdict` or `postponed`.
 ///
-/// `explaining` holds the judgement as soon as the verdict is known; it's skipped if there is nothing left to explain.
+/// `explaining` holds the judgement as soon as it's stored; it's skipped if there is nothing left to explain.
 /// `verdict` holds the complete judgement.
 ///
 /// The judging thread only writes to a queue, so a slow client can't block it.
@@ -98,6 +98,8 @@ public final class SubmissionEventStream {
                 }
             }
             case SubmissionEvent.Remeasuring() -> write("remeasuring", JsonResponses.object());
+            case SubmissionEvent.Accepted(int testsPassed) ->
+                write("accepted", JsonResponses.object().put("testsPassed", testsPassed));
             case SubmissionEvent.Explaining(var verdict) -> write("explaining", JudgementJson.of(id.text(), verdict));
             case SubmissionEvent.Judged(var judgement) -> write("verdict", JudgementJson.of(id.text(), judgement));
             case SubmissionEvent.Postponed() -> {

@@ -72,6 +72,11 @@ class VerdictFilteringListener implements JudgingListener {
     }
 
     @Override
+    public void accepted(int testsPassed) {
+        progress.accepted(testsPassed);
+    }
+
+    @Override
     public void explaining(Judgement verdict) {
         if (filter.test(verdict)) {
             announced = true;

@@ -69,6 +69,11 @@ public final class ProgressLine implements JudgingListener, AutoCloseable {
     }
 
     @Override
+    public void accepted(int testsPassed) {
+        step("accepted; checking for follow-ups");
+    }
+
+    @Override
     public void explaining(Judgement verdict) {
         erase();
         announce.accept(verdict);

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.BlockingQueue;
@@ -118,6 +119,53 @@ class AnnouncedVerdictsTest {
             assertThat(stored(id).judgement()).isEqualTo(EXPLAINED);
             assertThat(stored(id).explained()).isTrue();
             assertThat(store.journal().practice().unrated(0).exercises()).hasSize(1);
+        }
+    }
+
+    /// Accepts the code at once, and has its follow-ups when the test says so.
+    private SubmissionService accepting(JudgingLocks claims) {
+        return submissions(
+                (submission, scope, progress) -> {
+                    progress.accepted(7);
+                    return explanation.join();
+                },
+                claims);
+    }
+
+    private SubmissionId accepted(SubmissionService submissions) throws InterruptedException {
+        SubmissionId id = submissions.submit(PersonId.LOCAL, SUBMISSION, new TestScope.All());
+        submissions.listen(id, heard::add);
+        assertThat(List.of(heard.take(), heard.take())).containsExactly(new Queued(0), new SubmissionEvent.Accepted(7));
+        return id;
+    }
+
+    @Test
+    void acceptedCodeIsNotRatedBeforeItsFollowUps() throws Exception {
+        try (SubmissionService submissions = accepting(claims())) {
+            SubmissionId id = accepted(submissions);
+
+            assertThat(store.journal().practice().unrated(0).exercises()).isEmpty();
+
+            explanation.complete(EXPLAINED);
+
+            assertThat(submissions.await(id)).contains(EXPLAINED);
+            assertThat(store.journal().practice().unrated(0).exercises()).hasSize(1);
+        }
+    }
+
+    @Test
+    void followUpsThatACrashInterruptedRunAfterTheRestart() throws Exception {
+        JudgingLocks claims = claims();
+        try (SubmissionService killed = accepting(claims)) {
+            SubmissionId id = accepted(killed);
+            claims.close(); // as the system does when a process ends
+
+            try (SubmissionService next = submissions((submission, scope, progress) -> EXPLAINED)) {
+                next.recover();
+
+                assertThat(next.await(id)).contains(EXPLAINED);
+            }
+            explanation.complete(VERDICT);
         }
     }
 

@@ -118,6 +118,10 @@ public final class CpuLimitCalibrator {
         if (micros != null) {
             return micros;
         }
+        OptionalLong soFar = measuredMicros(problem, language);
+        if (soFar.isPresent() && !isAboveLeast(problem, soFar.getAsLong())) {
+            return soFar; // no measurement can lower this limit, so don't wait for one that's under way
+        }
         synchronized (locks.computeIfAbsent(key, missing -> new Object())) {
             int before = -1;
             List<Long> measured = measurements(key);

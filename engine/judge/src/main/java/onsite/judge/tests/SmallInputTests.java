@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 import onsite.exercise.Problem;
 import onsite.judge.tiny.TinyInputGenerator;
@@ -32,8 +31,10 @@ final class SmallInputTests {
     static SmallInputTests of(Problem problem, List<TestCase> tests, TestSuitePool suites)
             throws IOException, InterruptedException, BrokenPackageException {
         var source = new TinyInputGenerator(problem.signature());
-        List<TestCase> small = tests.stream().filter(TestCase::isSmall).toList();
-        for (TestCase test : known(problem, small, TestCase::input, suites)) {
+        List<TestCase> small = tests.stream()
+                .filter(test -> test.isSmall() && test.countsForVerdict())
+                .toList();
+        for (TestCase test : small) {
             source.see(test.input(), test.kind() == TestCase.Kind.RANDOM);
         }
         var inputs = new ArrayList<>(usable(problem, source.more(1), suites));
@@ -47,12 +48,12 @@ final class SmallInputTests {
             throws IOException, InterruptedException, BrokenPackageException {
         List<String> texts = inputs.stream().map(TinyInput::text).toList();
         BitSet valid = suites.ask(problem, suite -> suite.validAmong(texts));
-        return known(problem, valid.stream().mapToObj(inputs::get).toList(), TinyInput::text, suites);
+        return known(problem, valid.stream().mapToObj(inputs::get).toList(), suites);
     }
 
-    private static <T> List<T> known(Problem problem, List<T> all, Function<T, String> input, TestSuitePool suites)
+    private static List<TinyInput> known(Problem problem, List<TinyInput> all, TestSuitePool suites)
             throws IOException, InterruptedException, BrokenPackageException {
-        List<String> texts = all.stream().map(input).toList();
+        List<String> texts = all.stream().map(TinyInput::text).toList();
         List<String> questions = suites.ask(problem, suite -> suite.followUps(texts));
         return IntStream.range(0, all.size())
                 .filter(i -> questions.get(i).isEmpty())

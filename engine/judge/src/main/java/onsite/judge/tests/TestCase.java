@@ -1,6 +1,10 @@
 package onsite.judge.tests;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import onsite.exercise.Example;
+import onsite.exercise.Problem;
 
 /// A test with its expected answer, both as canonical JSON.
 ///
@@ -14,6 +18,15 @@ public record TestCase(
     /// A test of the problem's standard version, without a follow-up.
     public TestCase(Kind kind, String name, int size, String input, String expected) {
         this(kind, name, size, input, expected, "", Optional.empty());
+    }
+
+    /// The statement's examples, which never go beyond the standard version.
+    public static List<TestCase> examples(Problem problem) {
+        var tests = new ArrayList<TestCase>();
+        for (Example example : problem.examples()) {
+            tests.add(new TestCase(Kind.SAMPLE, "example " + (tests.size() + 1), 0, example.input(), example.answer()));
+        }
+        return tests;
     }
 
     TestCase withFollowUp(String question) {

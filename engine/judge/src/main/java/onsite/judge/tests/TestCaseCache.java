@@ -25,11 +25,9 @@ import java.util.stream.Stream;
 import java.util.zip.Deflater;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
-import onsite.exercise.Example;
 import onsite.exercise.Language;
 import onsite.exercise.Problem;
 import onsite.runner.sandbox.CacheFile;
-import org.jspecify.annotations.Nullable;
 
 /// Generates each package version's tests on first use, and caches them on disk and in soft references.
 public final class TestCaseCache {
@@ -40,8 +38,8 @@ public final class TestCaseCache {
                 throws IOException, InterruptedException, BrokenPackageException;
     }
 
-    /// A small generated test is dropped if its answer is longer than this.
-    private static final int ANSWER_CHARACTERS_MAX = 5_000;
+    /// Ends the key of a set that lacks its follow-up tests. The whole set replaces it.
+    private static final String BEGUN = "-begun";
 
     /// Part of each file's name. Change it whenever the lines of a test change.
     private static final String FILE_FORMAT = "v2";
@@ -51,6 +49,7 @@ public final class TestCaseCache {
     private final String harness;
     private final TestSuitePool suites;
     private final Reference reference;
+    private final TestGenerator generator;
     private final Map<String, SoftReference<List<TestCase>>> inMemory = new ConcurrentHashMap<>();
     private final Map<String, Object> locks = new ConcurrentHashMap<>();
 
@@ -61,6 +60,7 @@ public final class TestCaseCache {
         this.harness = harness;
         this.suites = suites;
         this.reference = reference;
+        this.generator = new TestGenerator(suites, reference);
     }
 
     /// All tests, the examples first.
@@ -68,31 +68,89 @@ public final class TestCaseCache {
     /// @throws BrokenPackageException if they can't be generated
     public List<TestCase> of(Problem problem) throws IOException, InterruptedException, BrokenPackageException {
         String key = key(problem);
-        List<TestCase> known = remembered(key);
-        if (known != null) {
-            return known;
-        }
-        synchronized (locks.computeIfAbsent(key, missing -> new Object())) {
-            known = remembered(key);
-            if (known == null) {
-                Path file = folder.resolve(key + ".gz");
-                try {
-                    known = read(file);
-                } catch (IOException _) { // missing or damaged
-                    known = classified(problem, made(problem));
-                    write(known, file);
-                    deleteOthers(problem, file);
-                }
-                inMemory.put(key, new SoftReference<>(known));
+        synchronized (lock(key)) {
+            TestSet first = atLeastBegun(problem);
+            if (first.isWhole()) {
+                return first.tests();
             }
-            return known;
+            List<TestCase> whole = generator.complete(problem, first.tests());
+            synchronized (lock(key + BEGUN)) {
+                keep(problem, key, whole);
+                inMemory.remove(key + BEGUN);
+                Files.deleteIfExists(file(key + BEGUN));
+            }
+            return whole;
         }
     }
 
     /// The tests that submissions in a language get, including follow-up tests.
     public List<TestCase> of(Problem problem, Language language)
             throws IOException, InterruptedException, BrokenPackageException {
-        List<TestCase> all = of(problem);
+        return inLanguage(problem, language, of(problem));
+    }
+
+    /// The tests that decide a verdict in a language. Doesn't wait for the follow-up tests.
+    public List<TestCase> forVerdict(Problem problem, Language language)
+            throws IOException, InterruptedException, BrokenPackageException {
+        return inLanguage(problem, language, atLeastBegun(problem).tests()).stream()
+                .filter(TestCase::countsForVerdict)
+                .toList();
+    }
+
+    /// Whether there are follow-up tests, or some may still be generated.
+    public boolean mayHaveFollowUps(Problem problem) throws IOException, InterruptedException, BrokenPackageException {
+        TestSet soFar = atLeastBegun(problem);
+        return !soFar.isWhole() || !soFar.tests().stream().allMatch(TestCase::countsForVerdict);
+    }
+
+    /// @param isWhole false if it comes from [TestGenerator#begin], and has to be completed
+    private record TestSet(List<TestCase> tests, boolean isWhole) {}
+
+    private TestSet atLeastBegun(Problem problem) throws IOException, InterruptedException, BrokenPackageException {
+        String key = key(problem);
+        synchronized (lock(key + BEGUN)) {
+            Optional<TestSet> found = find(key)
+                    .map(tests -> new TestSet(tests, true))
+                    .or(() -> find(key + BEGUN).map(tests -> new TestSet(tests, false)));
+            if (found.isPresent()) {
+                return found.get();
+            }
+            var made = new TestSet(generator.begin(problem), !generator.hasFollowUps(problem));
+            keep(problem, made.isWhole() ? key : key + BEGUN, made.tests());
+            return made;
+        }
+    }
+
+    private Object lock(String key) {
+        return locks.computeIfAbsent(key, _ -> new Object());
+    }
+
+    private Path file(String key) {
+        return folder.resolve(key + ".gz");
+    }
+
+    private Optional<List<TestCase>> find(String key) {
+        Optional<List<TestCase>> remembered =
+                Optional.ofNullable(inMemory.get(key)).map(SoftReference::get);
+        if (remembered.isPresent()) {
+            return remembered;
+        }
+        try {
+            List<TestCase> tests = read(file(key));
+            inMemory.put(key, new SoftReference<>(tests));
+            return Optional.of(tests);
+        } catch (IOException _) { // missing or damaged
+            return Optional.empty();
+        }
+    }
+
+    private void keep(Problem problem, String key, List<TestCase> tests) throws IOException {
+        write(tests, file(key));
+        deleteOthers(problem, file(key));
+        inMemory.put(key, new SoftReference<>(tests));
+    }
+
+    private static List<TestCase> inLanguage(Problem problem, Language language, List<TestCase> all) {
         boolean python = language == Language.PYTHON;
         var skipped = new HashSet<String>();
         for (List<TestCase> family : families(all)) {
@@ -155,47 +213,6 @@ public final class TestCaseCache {
         return families.values();
     }
 
-    private @Nullable List<TestCase> remembered(String key) {
-        SoftReference<List<TestCase>> reference = inMemory.get(key);
-        return reference == null ? null : reference.get();
-    }
-
-    private List<TestCase> made(Problem problem) throws IOException, InterruptedException, BrokenPackageException {
-        var unanswered = LevelTests.select(problem, suites.ask(problem, TestSuiteProcess::tests));
-        SmallInputTests tiny = SmallInputTests.of(problem, unanswered, suites);
-        var inputs = new ArrayList<>(unanswered.stream().map(TestCase::input).toList());
-        inputs.addAll(tiny.inputs());
-        List<String> answers = reference.answer(problem, inputs);
-        var tests = new ArrayList<TestCase>();
-        int number = 1;
-        for (Example example : problem.examples()) {
-            tests.add(new TestCase(TestCase.Kind.SAMPLE, "example " + number++, 0, example.input(), example.answer()));
-        }
-        for (int i = 0; i < unanswered.size(); i++) {
-            TestCase test = unanswered.get(i);
-            if (test.kind() == TestCase.Kind.SHAPE
-                    && !test.isSized()
-                    && answers.get(i).length() > ANSWER_CHARACTERS_MAX) {
-                continue;
-            }
-            tests.add(test.withExpected(answers.get(i)));
-        }
-        tests.addAll(tiny.kept(answers.subList(unanswered.size(), answers.size())));
-        return tests;
-    }
-
-    /// Marks the follow-up tests, which go beyond the problem's standard version. The examples never do.
-    private List<TestCase> classified(Problem problem, List<TestCase> tests)
-            throws IOException, InterruptedException, BrokenPackageException {
-        List<TestCase> others = tests.subList(problem.examples().size(), tests.size());
-        List<String> inputs = others.stream().map(TestCase::input).toList();
-        List<String> questions = suites.ask(problem, suite -> suite.followUps(inputs));
-        for (int i = 0; i < others.size(); i++) {
-            others.set(i, others.get(i).withFollowUp(questions.get(i)));
-        }
-        return List.copyOf(tests);
-    }
-
     /// Deletes the tests of other versions, which take a megabyte each.
     private void deleteOthers(Problem problem, Path file) throws IOException {
         String version = "-[0-9a-f]{" + problem.version().length() + "}(-harness.*)?\\.gz";
@@ -235,8 +252,8 @@ public final class TestCaseCache {
 
     private static List<TestCase> read(Path file) throws IOException {
         var tests = new ArrayList<TestCase>();
-        try (var in = new BufferedReader(
-                new InputStreamReader(new GZIPInputStream(Files.newInputStream(file)), StandardCharsets.UTF_8))) {
+        try (var in = new BufferedReader(new InputStreamReader(
+                new GZIPInputStream(Files.newInputStream(file), 1 << 16), StandardCharsets.UTF_8))) {
             for (String kind = in.readLine(); kind != null; kind = in.readLine()) {
                 tests.add(new TestCase(
                         TestCase.Kind.valueOf(kind),

@@ -82,15 +82,30 @@ public final class TestSuiteProcess implements AutoCloseable {
         }
     }
 
-    /// Generates the tests, without answers.
+    /// Generates all tests but the [#followUpShapes], without answers.
     List<TestCase> tests() throws IOException, BrokenPackageException {
         return tests(TESTS_CHARACTERS_MAX);
     }
 
     /// @param charactersMax the limit on all inputs together
-    synchronized List<TestCase> tests(long charactersMax) throws IOException, BrokenPackageException {
+    List<TestCase> tests(long charactersMax) throws IOException, BrokenPackageException {
+        return tests("tests", charactersMax);
+    }
+
+    /// Generates the input shapes beyond the problem's standard version, without answers.
+    List<TestCase> followUpShapes() throws IOException, BrokenPackageException {
+        return tests("follow-up-shapes", TESTS_CHARACTERS_MAX);
+    }
+
+    /// Whether valid inputs can go beyond the problem's standard version.
+    synchronized boolean hasFollowUps() throws IOException, BrokenPackageException {
+        return reason(converse("has-known\n")).isEmpty();
+    }
+
+    private synchronized List<TestCase> tests(String request, long charactersMax)
+            throws IOException, BrokenPackageException {
         var tests = new ArrayList<TestCase>();
-        String reply = converse("tests\n");
+        String reply = converse(request + "\n");
         long characters = 0;
         while (reply.equals("test")) {
             var kind = TestCase.Kind.valueOf(line().toUpperCase(Locale.ROOT));
@@ -104,7 +119,7 @@ public final class TestSuiteProcess implements AutoCloseable {
                 throw new BrokenPackageException(
                         "the tests together are larger than 256 MB: make the scale family smaller");
             }
-            tests.add(new TestCase(kind, name, size, input, ""));
+            tests.add(new TestCase(kind, name, size, input, "").withFollowUp(line()));
             reply = line();
         }
         expectOk(reply);
@@ -123,7 +138,7 @@ public final class TestSuiteProcess implements AutoCloseable {
 
     /// The follow-up question for each valid input; an empty string if it's within the problem's standard version.
     public synchronized List<String> followUps(List<String> inputs) throws IOException, BrokenPackageException {
-        if (reason(converse("has-known\n")).isPresent()) {
+        if (!hasFollowUps()) {
             return Collections.nCopies(inputs.size(), "");
         }
         return list("known-each\n" + inputs.size() + "\n" + lines(inputs));

@@ -119,12 +119,16 @@ public final class FunctionSubmissionRunner {
             var printed =
                     new OutputSplitter(nonce, marksMax, limits.outputBytes(), () -> watch.end(RunLog.Ending.OUTPUT));
             Thread watching = Thread.ofPlatform().daemon().name("watch").start(watch::keep);
-            Thread printing = Thread.ofPlatform().daemon().name("prints").start(() -> printed.read(process.errors()));
+            Thread printing = Thread.ofPlatform()
+                    .daemon()
+                    .name("prints")
+                    .start(() -> printed.read(new BatchingInputStream(process.errors())));
             Thread feeding = Thread.ofPlatform()
                     .daemon()
                     .name("tests")
                     .start(() -> feed(process.input(), program.header(nonce), frames));
-            var answers = new AnswerReader(nonce, watch, process.output(), answerBytesMax(inputs), listener);
+            var answers = new AnswerReader(
+                    nonce, watch, new BatchingInputStream(process.output()), answerBytesMax(inputs), listener);
             answers.expect(program.signature(), inputs);
             answers.hurryAfterError();
             boolean complete = answers.readToEnd();
