@@ -50,7 +50,7 @@ record BenchOptions(
     static BenchOptions of(Path root, List<String> words) {
         Optional<Path> other = Optional.empty();
         List<PerformanceTarget> bars = List.of();
-        List<Language> languages = Language.CORE;
+        List<Language> languages = Language.PROGRAMMING;
         int count = PROBLEMS.size();
         List<String> named = new ArrayList<>();
         for (String word : words) {
@@ -75,7 +75,7 @@ record BenchOptions(
         if (bars.isEmpty()) {
             bars = named.isEmpty()
                     ? List.of(PerformanceTarget.values())
-                    : List.of(PerformanceTarget.BROWSER, PerformanceTarget.FIRST);
+                    : List.of(PerformanceTarget.BROWSER, PerformanceTarget.FIRST, PerformanceTarget.UNOPENED);
         }
         List<String> problems = named.isEmpty() ? PROBLEMS.subList(0, count) : List.copyOf(named);
         return new BenchOptions(other, Set.copyOf(bars), languages, problems);
@@ -103,7 +103,7 @@ record BenchOptions(
     boolean isComplete() {
         return other.isPresent()
                 && bars.size() == PerformanceTarget.values().length
-                && languages.size() == Language.CORE.size()
+                && languages.size() == Language.PROGRAMMING.size()
                 && problems.equals(PROBLEMS);
     }
 }

@@ -6,26 +6,45 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.DoubleSummaryStatistics;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Finds the bottleneck: samples the servers' metrics and the write lock, and adds up CPU time.
+/// Finds the bottleneck: samples the servers' metrics and the write locks, and adds up CPU time.
 final class BottleneckSampler {
     private static final Pattern METRIC = Pattern.compile(
             "(?m)^(onsite_(?:jobs_waiting|jobs_oldest_seconds|workers_busy|workers_alive))" + " (\\S+)$");
 
-    /// The locks for each person's drafts have negative keys.
-    private static final String WRITING =
-            "select count(*) from pg_locks where locktype = 'advisory' and granted" + " and classid::bigint < 2 ^ 31";
+    private static final Pattern HEAP = Pattern.compile("(?m)^jvm_memory_used_bytes\\{area=\"heap\".* (\\S+)$");
+    private static final Pattern LIVE_HEAP = Pattern.compile("(?m)^jvm_gc_live_data_size_bytes (\\S+)$");
+    private static final Pattern WAITED = Pattern.compile("(?m)^onsite_store_waiting_seconds_total (\\S+)$");
+
+    /// Each column's name is a row in the report. A member's lock has a negative key.
+    private static final String LOCKS = """
+        select count(distinct pid) filter (where locktype = 'advisory' and granted and mode = 'ExclusiveLock')
+                 as "transactions that are writing",
+               count(*) filter (where locktype = 'advisory' and not granted and classid::bigint >= 2 ^ 31)
+                 as "waiting in PostgreSQL for the same member",
+               count(*) filter (where locktype = 'advisory' and not granted and classid::bigint < 2 ^ 31)
+                 as "waiting in PostgreSQL for accounts or the whole group",
+               count(*) filter (where locktype <> 'advisory' and not granted)
+                 as "waiting in PostgreSQL for a row or to notify"
+        from pg_locks
+        """;
 
     private final Cluster cluster;
     private final Map<String, Double> before;
     private final Map<String, DoubleSummaryStatistics> samples = new TreeMap<>();
+
+    /// Each server's latest value of [#WAITED].
+    private final Map<Integer, Double> waitedByServer = new HashMap<>();
+
+    private double waitedSeconds;
 
     BottleneckSampler(Cluster cluster) throws IOException {
         this.cluster = cluster;
@@ -33,27 +52,58 @@ final class BottleneckSampler {
     }
 
     /// @param end a value of [System#nanoTime]
-    void sampleMetrics(SimulatedUser administrator, long end) throws IOException, InterruptedException {
+    void sampleMetrics(SimulatedUser administrator, long end) throws InterruptedException {
         while (System.nanoTime() < end) {
-            for (Matcher found = METRIC.matcher(administrator.get("/metrics")); found.find(); ) {
-                add("`" + found.group(1) + "`", Double.parseDouble(found.group(2)));
+            for (int server = 0; server < cluster.servers.size(); server++) {
+                Optional<String> metrics = administrator.getFrom(server, "/metrics");
+                if (metrics.isPresent()) {
+                    addMetrics(server, metrics.get());
+                }
             }
             Thread.sleep(2000);
         }
     }
 
-    void sampleLock(long end) throws InterruptedException {
+    private synchronized void addMetrics(int server, String metrics) {
+        METRIC.matcher(metrics)
+                .results()
+                .forEach(found -> add("`" + found.group(1) + "`", Double.parseDouble(found.group(2))));
+        add("a server's heap, MB", total(HEAP, metrics) / 1e6);
+        add("a server's heap after its last full collection, MB", total(LIVE_HEAP, metrics) / 1e6);
+        double waited = total(WAITED, metrics);
+        double earlier = waitedByServer.getOrDefault(server, waited);
+        boolean restarted = waited < earlier;
+        waitedSeconds += restarted ? waited : waited - earlier;
+        waitedByServer.put(server, waited);
+    }
+
+    private static double total(Pattern metric, String metrics) {
+        return metric.matcher(metrics)
+                .results()
+                .mapToDouble(found -> Double.parseDouble(found.group(1)))
+                .sum();
+    }
+
+    void sampleLocks(long end) throws InterruptedException {
         while (System.nanoTime() < end) {
             try (Connection connection = cluster.connect();
                     Statement statement = connection.createStatement()) {
                 while (System.nanoTime() < end) {
-                    try (ResultSet row = statement.executeQuery(WRITING)) {
-                        add("somebody holds the lock for writers", row.next() ? row.getInt(1) : 0);
+                    try (ResultSet row = statement.executeQuery(LOCKS)) {
+                        addColumns(row);
                     }
                     Thread.sleep(100);
                 }
             } catch (SQLException e) {
                 Thread.sleep(1000); // the database was killed
+            }
+        }
+    }
+
+    private void addColumns(ResultSet row) throws SQLException {
+        while (row.next()) {
+            for (int column = 1; column <= row.getMetaData().getColumnCount(); column++) {
+                add(row.getMetaData().getColumnLabel(column), row.getInt(column));
             }
         }
     }
@@ -105,6 +155,11 @@ final class BottleneckSampler {
                 values.getMin(),
                 values.getAverage(),
                 values.getMax())));
+        text.append(String.format(
+                Locale.ROOT,
+                "\nThe servers took %.1f s to get write locks and connections, or %.1f ms for each verdict.\n",
+                waitedSeconds,
+                1000 * waitedSeconds / Math.max(1, verdicts)));
         return text.toString();
     }
 }

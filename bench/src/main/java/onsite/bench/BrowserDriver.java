@@ -29,8 +29,10 @@ final class BrowserDriver implements AutoCloseable {
                 }, { capture: true });
                 const observer = new MutationObserver(() => {
                   const result = document.getElementById("result");
-                  const verdict = result.querySelector(".verdict-line .verdict:not(.v-wait)");
-                  if (!verdict || result.hidden || result.dataset.id === before) return;
+                  const isNew = !result.hidden && result.dataset.id !== before;
+                  const shown = isNew ? result : document.querySelector("#passed:not([hidden])");
+                  const verdict = shown?.querySelector(".verdict:not(.v-wait)");
+                  if (!verdict) return;
                   observer.disconnect();
                   const label = verdict.textContent.trim();
                   requestAnimationFrame(() => setTimeout(() => {
@@ -104,6 +106,7 @@ final class BrowserDriver implements AutoCloseable {
         page.keyboard().press("Control+Shift+Enter");
         Map<?, ?> seen = (Map<?, ?>) page.evaluate("() => window.seen");
         if ("Accepted".equals(seen.get("label")) && seen.get("millis") instanceof Number millis) {
+            page.locator("#result").waitFor(); // the follow-up
             return millis.doubleValue();
         }
         throw new IOException("the solution of " + opened + " got " + seen.get("label"));

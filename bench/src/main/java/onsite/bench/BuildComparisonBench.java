@@ -66,13 +66,20 @@ final class BuildComparisonBench {
             rate(builds);
             rate(builds.reversed());
         }
-        // The next two use extra servers, while the ones that judged sit idle.
+        // The next three use extra servers, while the ones that judged sit idle.
         Deadline rested = Deadline.in(REST);
         if (results.wantsAny(PerformanceTarget.FIRST)) {
             System.err.println("today's plan");
             ResultRow row = results.row(PerformanceTarget.FIRST, "planned");
             for (InstalledBuild build : builds) {
                 results.attempt(build, () -> verdicts.planned(build, row), row);
+            }
+        }
+        if (results.wantsAny(PerformanceTarget.UNOPENED)) {
+            System.err.println("unopened problems");
+            ResultRow row = results.row(PerformanceTarget.UNOPENED, "");
+            for (InstalledBuild build : builds) {
+                results.attempt(build, () -> verdicts.unopened(build, row), row);
             }
         }
         if (results.wantsAny(PerformanceTarget.BUSY)) {

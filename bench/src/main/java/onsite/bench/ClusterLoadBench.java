@@ -100,7 +100,7 @@ final class ClusterLoadBench {
                 practice(students.get(i), new Random(i * 7919L).nextLong(), end, threads, submitting);
             }
             start(threads, () -> sampler.sampleMetrics(administrator, end));
-            start(threads, () -> sampler.sampleLock(end));
+            start(threads, () -> sampler.sampleLocks(end));
             if (options.kills()) {
                 start(threads, () -> killInTurn(began));
             }

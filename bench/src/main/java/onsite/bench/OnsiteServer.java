@@ -15,8 +15,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalDouble;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -35,7 +37,8 @@ final class OnsiteServer implements AutoCloseable {
     private final String address;
 
     /// @param millis from sending the submission until its verdict arrived
-    record Judged(JsonNode judgement, double millis) {
+    /// @param followUpMillis until any follow-up had arrived, too
+    record Judged(JsonNode judgement, double millis, double followUpMillis) {
         /// Its code, such as `AC`.
         String verdict() {
             return judgement.path("verdict").asText();
@@ -197,7 +200,7 @@ final class OnsiteServer implements AutoCloseable {
         return json.readValue(response.body(), ObjectNode.class);
     }
 
-    /// Submits files and waits for the verdict, but not for its explanation.
+    /// Submits files and waits for the verdict and any follow-up, but not for its explanation.
     Judged verdict(String exercise, Language language, Map<String, String> files)
             throws IOException, InterruptedException {
         Deadline end = Deadline.in(WAIT_MAX);
@@ -207,13 +210,19 @@ final class OnsiteServer implements AutoCloseable {
                         HttpRequest.newBuilder(events).timeout(WAIT_MAX).build(), HttpResponse.BodyHandlers.ofLines())
                 .body()) {
             // The server sends a line at least every 15 seconds.
-            String data = lines.takeWhile(_ -> !end.isOver())
-                    .dropWhile(line -> !line.matches("event: (explaining|verdict)"))
-                    .skip(1)
-                    .findFirst()
-                    .orElseThrow(() -> new IOException("no verdict on " + exercise));
-            double millis = Samples.millisSince(began);
-            return new Judged(json.readTree(data.substring("data: ".length())), millis);
+            Iterator<String> stream = lines.takeWhile(_ -> !end.isOver()).iterator();
+            OptionalDouble accepted = OptionalDouble.empty();
+            while (stream.hasNext()) {
+                String line = stream.next();
+                if (line.equals("event: accepted")) {
+                    accepted = OptionalDouble.of(Samples.millisSince(began));
+                } else if (line.matches("event: (explaining|verdict)") && stream.hasNext()) {
+                    String data = stream.next().substring("data: ".length());
+                    double millis = Samples.millisSince(began);
+                    return new Judged(json.readTree(data), accepted.orElse(millis), millis);
+                }
+            }
+            throw new IOException("no verdict on " + exercise);
         }
     }
 

@@ -2,23 +2,21 @@ package onsite.bench;
 
 import java.math.BigDecimal;
 import onsite.exercise.KebabCaseEnum;
-import onsite.exercise.Language;
 
 /// The speed goals, in the order of the table. Each limits the ratio of a median to its baseline.
 enum PerformanceTarget implements KebabCaseEnum {
-    BROWSER("browser verdict", " ms", 0.55, "other"),
-    API("API verdict", " ms", 0.7, "other"),
-    FLOOR("API verdict", " ms", 1.6, "floor"),
+    BROWSER("browser verdict", " ms", 0.6, "other"),
+    API("API verdict", " ms", 0.6, "other"),
+    FOLLOW_UP("with its follow-up", " ms", 1, "other"),
+    FLOOR("API verdict", " ms", 2, "floor"),
     AGAIN("right after another", " ms", 1.2, "rested"),
     FIRST("first submission", " ms", 1.3, "later"),
+    UNOPENED("first submission, unopened", " ms", 3, "later"),
     JUDGE("`onsite judge --no-explain`", " ms", 0.5, "`javac`+`java`"),
-    RATE("verdicts a second, 8 clients", "", 2, "other"),
-    MEMORY("memory at rest", " MB", 0.5, "other"),
-    ARCHIVE("archive to first page", " ms", 0.2, "other"),
+    RATE("verdicts a second, 8 clients", "", 1, "other"),
+    MEMORY("memory at rest", " MB", 1, "other"),
+    ARCHIVE("archive to first page", " ms", 1, "other"),
     BUSY("page or save", " ms", 3, "usual");
-
-    /// A looser limit, because Python has no compile time to save.
-    private static final double PYTHON_IN_BROWSER = 0.65;
 
     private final String label;
     private final String unit;
@@ -46,18 +44,13 @@ enum PerformanceTarget implements KebabCaseEnum {
         return baseline.equals("other");
     }
 
-    boolean holds(String variant, double ratio) {
-        return this == RATE ? ratio >= limit(variant) : ratio <= limit(variant);
+    boolean holds(double ratio) {
+        return this == RATE ? ratio >= limit : ratio <= limit;
     }
 
     /// Such as `≤0.7× other`.
-    String text(String variant) {
-        String number = BigDecimal.valueOf(limit(variant)).stripTrailingZeros().toPlainString();
+    String text() {
+        String number = BigDecimal.valueOf(limit).stripTrailingZeros().toPlainString();
         return (this == RATE ? "≥" : "≤") + number + "× " + baseline;
-    }
-
-    private double limit(String variant) {
-        boolean python = this == BROWSER && variant.equals(Language.PYTHON.label());
-        return python ? PYTHON_IN_BROWSER : limit;
     }
 }

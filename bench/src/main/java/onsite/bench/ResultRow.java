@@ -72,10 +72,10 @@ final class ResultRow {
         String holds = own.isMeasured() ? "no baseline" : "not measured";
         if (ratio.isPresent()) {
             figure = String.format(Locale.ROOT, "%.2f", ratio.getAsDouble());
-            holds = goal.holds(variant, ratio.getAsDouble()) ? "yes" : "**no**";
+            holds = goal.holds(ratio.getAsDouble()) ? "yes" : "**no**";
         }
         return "| %s | %s | %s | %s | %s | %s |"
-                .formatted(goal.label(variant), text(own), text(other), figure, goal.text(variant), holds);
+                .formatted(goal.label(variant), text(own), text(other), figure, goal.text(), holds);
     }
 
     private String text(Cell cell) {

@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ThreadLocalRandom;
@@ -69,6 +70,16 @@ final class SimulatedUser {
 
     String get(String path) throws IOException, InterruptedException {
         return send(path, 200, it -> it).body();
+    }
+
+    /// Asks one server, once. Empty if it's down.
+    Optional<String> getFrom(int server, String path) throws InterruptedException {
+        try {
+            HttpResponse<String> response = http.send(request(server, path).build(), BodyHandlers.ofString());
+            return response.statusCode() == 200 ? Optional.of(response.body()) : Optional.empty();
+        } catch (IOException _) {
+            return Optional.empty();
+        }
     }
 
     /// If a node was killed since the last save, this first checks that the draft survived.

@@ -99,7 +99,11 @@ final class VerdictLatencyBench {
             for (InstalledBuild build : order) {
                 results.attempt(build, () -> open(build, problem, language));
             }
-            if (results.wantsAny(PerformanceTarget.API, PerformanceTarget.FLOOR, PerformanceTarget.AGAIN)
+            if (results.wantsAny(
+                            PerformanceTarget.API,
+                            PerformanceTarget.FOLLOW_UP,
+                            PerformanceTarget.FLOOR,
+                            PerformanceTarget.AGAIN)
                     || (language == lead && results.wantsAny(PerformanceTarget.FIRST))) {
                 for (InstalledBuild build : order) {
                     api(build, problem, language, language == lead ? List.of(first) : List.of());
@@ -158,6 +162,7 @@ final class VerdictLatencyBench {
     private void api(InstalledBuild build, String problem, Language language, List<ResultRow> firsts)
             throws InterruptedException {
         ResultRow api = results.row(PerformanceTarget.API, language.label());
+        ResultRow followUp = results.row(PerformanceTarget.FOLLOW_UP, language.label());
         ResultRow floor = results.row(PerformanceTarget.FLOOR, language.label());
         ResultRow again = results.row(PerformanceTarget.AGAIN, language.label());
         BenchResults.Step step = () -> {
@@ -169,6 +174,7 @@ final class VerdictLatencyBench {
                 again.addBaseline(build, rested.millis());
             }
             api.add(build, rested.millis());
+            followUp.add(build, rested.followUpMillis());
             floor.add(build, rested.millis());
             firsts.forEach(row -> row.addBaseline(build, rested.millis()));
             if (!build.isOwn()) {
@@ -182,7 +188,7 @@ final class VerdictLatencyBench {
                     rested.millis(),
                     rested.floorMillis());
         };
-        results.attempt(build, step, api, floor, again);
+        results.attempt(build, step, api, followUp, floor, again);
     }
 
     private void browser(InstalledBuild build, String problem, Language language, ResultRow row)
@@ -219,6 +225,19 @@ final class VerdictLatencyBench {
         Subprocesses.run(tools.resolve("javac").toString(), file.toString(), main.toString());
         Subprocesses.run(tools.resolve("java").toString(), "-cp", folder.toString(), "Main");
         row.addBaseline(build, Samples.millisSince(began));
+    }
+
+    /// Submits to a problem of each kind on an extra server, which has no reason to expect any of them.
+    void unopened(InstalledBuild build, ResultRow row) throws IOException, InterruptedException {
+        Language language = languages.getFirst();
+        try (OnsiteServer onsite = build.start(build.newFolder())) {
+            warmUp(onsite, language);
+            for (String problem :
+                    workload.problems().stream().limit(BenchOptions.KINDS).toList()) {
+                row.add(build, rested(onsite, problem, language).millis());
+                row.addBaseline(build, rested(onsite, problem, language).millis());
+            }
+        }
     }
 
     /// Submits to the problems on a new plan's first day, without opening them. Uses an extra

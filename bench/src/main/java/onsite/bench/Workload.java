@@ -13,6 +13,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import onsite.exercise.Language;
+import onsite.runner.node.TypeEraser;
 
 /// The benchmark's submissions: the accepted solutions of problems sampled from the catalog. The same seed picks the
 /// same problems.
@@ -58,7 +59,10 @@ final class Workload {
 
     /// The accepted solution, made [#unique].
     String source(String problem, Language language) throws IOException {
-        return unique(Files.readString(file(problem, language)), language);
+        String source = language == Language.JAVASCRIPT
+                ? TypeEraser.erase(Files.readString(file(problem, Language.TYPESCRIPT)))
+                : Files.readString(file(problem, language));
+        return unique(source, language);
     }
 
     /// Adds a unique comment each time, so that no cache can help.
