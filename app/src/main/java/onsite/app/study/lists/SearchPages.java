@@ -244,7 +244,7 @@ public final class SearchPages implements Routes {
     /// The text of a worked design would give its interview away.
     private static ExerciseInfo page(Lesson lesson) {
         return lesson.id().is(Lesson.WORKED)
-                ? page("Worked example: " + lesson.title(), "Lessons", lesson.address(), lesson.about(), "")
+                ? page("Worked design: " + lesson.title(), "Lessons", lesson.address(), lesson.about(), "")
                 : page("Lesson: " + lesson.title(), "Lessons", lesson.address(), lesson.about(), plain(lesson.prose()));
     }
 
