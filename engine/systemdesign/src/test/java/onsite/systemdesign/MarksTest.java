@@ -90,6 +90,7 @@ class MarksTest {
         return new Yaml().dump(Map.of("components", components));
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @MethodSource("systems")
     void aLaptopOnlyEarnsItsEstimates(String system) throws IOException {

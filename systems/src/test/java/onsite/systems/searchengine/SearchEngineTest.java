@@ -22,10 +22,12 @@ import java.util.concurrent.Executors;
 import onsite.systems.run.LaunchOptions;
 import onsite.systems.run.RunningSystem;
 import onsite.systems.run.SystemGuide;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Talks to real servers, and kills one with `kill -9`.
+@Tag("slow")
 class SearchEngineTest {
     private static final int WRITERS = 4;
     private static final int DOCUMENTS = 100; // as many as a search returns
