@@ -4,8 +4,8 @@
 # Keeps Maven's whole output in a file, and prints only totals and errors.
 run_maven() {
     local log=target/check/${part:-maven}.log status=0
-    # C2 costs more time than it saves.
-    MAVEN_OPTS="${MAVEN_OPTS:-} --sun-misc-unsafe-memory-access=allow -XX:TieredStopAtLevel=1" \
+    # C2 and G1 cost more time than they save. The user's own options may choose another collector.
+    MAVEN_OPTS="${MAVEN_OPTS:--XX:+UseSerialGC} --sun-misc-unsafe-memory-access=allow -XX:TieredStopAtLevel=1" \
         mvn -B -ntp -Dstyle.color=never "$@" 2>&1 </dev/null | tee "$log" |
         awk '/^\[(INFO|WARNING|ERROR)\] Tests run: [1-9].*[0-9]$/ { print; fflush() }' || status=$?
     # Only a module's total counts. A class also reports an error if its test passed on a second try.
