@@ -163,7 +163,7 @@ final class SemanticSearch {
         List<float[]> all = corpus.allVectors;
         Optional<float[]> vector =
                 all.isEmpty() ? vector(corpus, corpus.exercises.get(position)) : Optional.of(all.get(position));
-        return vector.map(each -> (double) Embedder.similarity(wanted, each)).orElse(0.0);
+        return vector.map(each -> Embedder.similarity(wanted, each)).orElse(0.0);
     }
 
     private static String about(ExerciseInfo exercise) {
