@@ -42,6 +42,7 @@ class KeptFactsTest {
     private static final Map<String, String> PREVIEWS = Map.of("/questions", "The nightly import took nine hours.");
 
     private static final Pattern VOTE = Pattern.compile("<h\\d id=\"(?:score|state)\"[^>]*>([^<]*)");
+    private static final Pattern NEXT_PAGE = Pattern.compile("rel=\"next\" href=\"([^\"#]*[?;]page=[^\"#]*)");
     private static final TimeZone ZONE = TimeZone.getDefault();
 
     @BeforeAll
@@ -105,9 +106,9 @@ class KeptFactsTest {
             for (String line : recorded.text("pages.txt").split("\n")) {
                 if (line.startsWith("/")) {
                     address = line;
-                    page = RecordedVersion.readable(page(api, address));
+                    page = textOfAllPages(api, address);
                     for (String behind : BEHIND_TILES.getOrDefault(address, List.of())) {
-                        page += RecordedVersion.readable(page(api, behind));
+                        page += textOfAllPages(api, behind);
                     }
                 } else if (!page.contains(line.strip()) && !line.strip().equals(PREVIEWS.get(address))) {
                     lost.add(address + " doesn't show: " + line.strip());
@@ -166,6 +167,14 @@ class KeptFactsTest {
                         "select count(*) - count(distinct json_array(person, kind, id, at))" + " from entries")) {
             return same.getInt(1);
         }
+    }
+
+    /// Follows a long list's Next links.
+    private static String textOfAllPages(ApiClient api, String address) throws Exception {
+        String html = page(api, address);
+        Matcher next = NEXT_PAGE.matcher(html);
+        String rest = next.find() ? textOfAllPages(api, next.group(1).replace("&amp;", "&")) : "";
+        return RecordedVersion.readable(html) + rest;
     }
 
     /// Follows redirects, because old addresses may lead to new ones.
