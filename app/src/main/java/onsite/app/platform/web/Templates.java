@@ -3,6 +3,7 @@ package onsite.app.platform.web;
 import gg.jte.CodeResolver;
 import gg.jte.ContentType;
 import gg.jte.TemplateEngine;
+import gg.jte.TemplateException;
 import gg.jte.output.StringOutput;
 import io.javalin.http.Context;
 import java.io.IOException;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import onsite.app.platform.store.StoreException;
 
 /// Renders the templates, which link to the scripts and styles.
 public final class Templates {
@@ -114,7 +116,12 @@ public final class Templates {
     /// Renders a template to a string.
     public String text(String template, Map<String, Object> parameters) {
         var output = new StringOutput();
-        engine.render(template + ".jte", parameters, output);
+        try {
+            engine.render(template + ".jte", parameters, output);
+        } catch (TemplateException e) {
+            // Some parts of a page load as it renders. An outage then still gets its own status and message.
+            throw e.getCause() instanceof StoreException outage ? outage : e;
+        }
         return output.toString();
     }
 }
