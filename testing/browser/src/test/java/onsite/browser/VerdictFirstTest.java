@@ -63,18 +63,18 @@ final class VerdictFirstTest {
         import time
 
         class Solution:
-            def middle_node(self, head):
-                nodes = []
+            def reverse_list(self, head):
+                reversed_part, length = None, 0
                 while head:
-                    nodes.append(head)
-                    head = head.next
-                if len(nodes) > 1000:
+                    head.next, reversed_part, head = reversed_part, head, head.next
+                    length += 1
+                if length > 5000:
                     time.sleep(3)
                     return None
-                return nodes[len(nodes) // 2] if nodes else None
+                return reversed_part
         """;
         try (Visit visit = stage.visit()
-                .openProblem("middle-of-list")
+                .openProblem("reverse-list")
                 .write("Python", slowOnLongLists)
                 .submit()) {
             Locator early = visit.page().locator("#passed .verdict");
