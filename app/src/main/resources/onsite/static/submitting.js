@@ -75,7 +75,9 @@ export function makeSubmitting({ exercise, language, stated, files, drafts, open
     if (judged === files.text()) {
       files.showMarks();
       const isWon = document.querySelector("#result[data-scope=all] .verdict-line .v-ac");
-      if (isWon && document.activeElement.matches("body, .cm-content, #submit, #stated")) byId("panel-result").focus();
+      if (isWon && document.activeElement.matches("body, .cm-content, #submit, #stated")) {
+        byId("panel-result").focus({ preventScroll: true });
+      }
     }
     announce();
     if (byId("result").dataset.scope === "all") await refresh();
