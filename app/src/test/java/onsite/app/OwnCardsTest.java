@@ -128,6 +128,30 @@ class OwnCardsTest {
     }
 
     @Test
+    void removingOrEditingACardReturnsToItsDeckAndPage() throws Exception {
+        importing("#deck:Sorts\n"
+                + IntStream.range(0, 250).mapToObj(n -> "Sort " + n + "?\tYes").collect(Collectors.joining("\n")));
+        String list = "/cards?deck=Sorts&page=2";
+
+        String removed = sendForm(list, "action=\"(/cards/\\w+/remove.*?)\"", Map.of());
+        assertThat(api.get(removed).body()).contains("Removed “Sort 149?”", "Sort 148?", "Page 2 of 3");
+        assertThat(sendForm(removed, "action=\"(/cards/\\w+/restore.*?)\"", Map.of()))
+                .isEqualTo(list);
+
+        String edit = find(list, "href=\"([^\"]*)\">Sort 149").replace("&amp;", "&");
+        String seen = find(edit, "name=\"seen\" value=\"(.*?)\"");
+        var changed = Map.of("question", "Stable?", "answer", "Yes", "seen", seen);
+        assertThat(sendForm(edit, "action=\"([^\"]*)\" class=\"stack\"", changed))
+                .isEqualTo(list);
+    }
+
+    /// @return where it leads, without the anchor
+    private String sendForm(String page, String action, Map<String, String> fields) throws Exception {
+        var response = api.form(find(page, action).replace("&amp;", "&"), fields);
+        return response.headers().firstValue("Location").orElseThrow().replaceFirst("#.*", "");
+    }
+
+    @Test
     void aPictureIsServedInASandbox() throws Exception {
         importing("#html:true\n<img src='data:image/svg+xml,%3Csvg/%3E'>\tA tree");
         var picture = api.get(find("/review", "<img src=\"(/cards/pictures/.*?)\""));

@@ -37,13 +37,15 @@ public record CustomCardPages(AppContext app) implements Routes {
     /// @param cards one page, newest first
     /// @param removed a deleted card that can be restored
     /// @param deck the only one in the list; empty for all
+    /// @param place the query string that returns to this deck and page
     public record View(
             String id,
             Form form,
             String seen,
             Page<JournalEntry<CustomCard>> cards,
             Optional<JournalEntry<CustomCard>> removed,
-            String deck) {}
+            String deck,
+            String place) {}
 
     /// The address of the list.
     public static String address(String deck) {
@@ -65,7 +67,9 @@ public record CustomCardPages(AppContext app) implements Routes {
         routes.post(PATH + "/{id}/remove", context -> {
             String id = saved(context).id();
             cards(context).remove(id, app.now());
-            context.redirect(PATH + "?removed=" + id, HttpStatus.SEE_OTHER);
+            String place = place(context);
+            String query = (place.isEmpty() ? "?" : place + "&") + "removed=" + id;
+            context.redirect(PATH + query + "#removed", HttpStatus.SEE_OTHER);
         });
         routes.post(PATH + "/{id}/restore", this::restore);
     }
@@ -76,7 +80,15 @@ public record CustomCardPages(AppContext app) implements Routes {
             throw HttpErrors.unprocessable("No room for this card", CardAllowance.REFUSAL);
         }
         cards(context).restore(card.id(), app.now());
-        context.redirect(PATH, HttpStatus.SEE_OTHER);
+        context.redirect(PATH + place(context) + "#yours", HttpStatus.SEE_OTHER);
+    }
+
+    private static String deck(Context context) {
+        return FormParams.query(context, "deck").orElse("");
+    }
+
+    private static String place(Context context) {
+        return Paging.of(context).here(FormParams.address("", Map.of("deck", deck(context))));
     }
 
     private JournalEntries<CustomCard> cards(Context context) {
@@ -93,7 +105,7 @@ public record CustomCardPages(AppContext app) implements Routes {
 
     private void show(Context context, String id, Form form) {
         JournalEntries<CustomCard> cards = cards(context);
-        String deck = FormParams.query(context, "deck").orElse("");
+        String deck = deck(context);
         List<JournalEntry<CustomCard>> listed = cards.current().reversed().stream()
                 .filter(card -> deck.isEmpty() || card.body().deckName().equals(deck))
                 .toList();
@@ -103,7 +115,8 @@ public record CustomCardPages(AppContext app) implements Routes {
                 FormParams.seen(cards.find(id).map(JournalEntry::at)),
                 Paging.of(context).sized(PAGE_SIZE).page(listed, address(deck)),
                 FormParams.query(context, "removed").flatMap(cards::find).filter(JournalEntry::removed),
-                deck);
+                deck,
+                place(context));
         app.show(context, "study/cards/own", "Your cards", Section.PRACTICE, view);
     }
 
@@ -142,7 +155,8 @@ public record CustomCardPages(AppContext app) implements Routes {
                     .filter(old -> !old.body().equals(card) && FormParams.isOutdated(context, old.at()))
                     .isEmpty()) {
                 cards(context).put(id, card, app.now());
-                context.redirect(PATH, HttpStatus.SEE_OTHER);
+                String place = place(context);
+                context.redirect(place.isEmpty() ? PATH : PATH + place + "#yours", HttpStatus.SEE_OTHER);
                 return;
             } else {
                 form.complain("seen", "outdated");

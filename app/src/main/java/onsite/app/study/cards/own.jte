@@ -11,13 +11,7 @@
     <h1>${isNew ? "Write a card" : "Edit your card"}</h1>
     <p class="lead">You get ten new cards a day, starting with your own. You can use Markdown.</p>
   </header>
-  @if(view.removed().isPresent())
-  <form method="post" action="/cards/${view.removed().get().id()}/restore" class="notice row" role="status">
-    <span>Removed “${CustomCardPages.title(view.removed().get().body().question())}”</span>
-    <button class="small">Undo</button>
-  </form>
-  @endif
-  <form method="post" action="/cards/${view.id()}" class="stack" data-unsaved>
+  <form method="post" action="/cards/${view.id()}${isNew ? "" : view.place()}" class="stack" data-unsaved>
     @template.platform.web.restored()
     @if(!form.complaint("seen").isEmpty())@template.platform.web.outdated(address = "/cards/" + view.id())@endif
     <input type="hidden" name="seen" value="${view.seen()}">
@@ -34,10 +28,16 @@
     <div class="row">
       <button class="primary big">${isNew ? "Add card" : "Save"}</button>
       @if(!isNew)
-      <a class="or" href="/cards">Cancel</a>
+      <a class="or" href="/cards${view.place()}#yours">Cancel</a>
       @endif
     </div>
   </form>
+  @if(view.removed().isPresent())
+  <form method="post" action="/cards/${view.removed().get().id()}/restore${view.place()}" id="removed" class="notice row" role="status">
+    <span>Removed “${CustomCardPages.title(view.removed().get().body().question())}”</span>
+    <button class="small">Undo</button>
+  </form>
+  @endif
   @if(!view.cards().items().isEmpty())
   <section aria-labelledby="yours">
     <div class="list-head">
@@ -47,8 +47,8 @@
     <ul class="notes">@for(var card : view.cards().items())
       !{String title = CustomCardPages.title(card.body().question());}
       <li>
-        <p><a href="/cards/${card.id()}">${title}</a></p>
-        <form method="post" action="/cards/${card.id()}/remove">
+        <p><a href="/cards/${card.id()}${view.place()}">${title}</a></p>
+        <form method="post" action="/cards/${card.id()}/remove${view.place()}">
           <button class="plain" aria-label="Remove ${title}">Remove</button>
         </form>
       </li>
