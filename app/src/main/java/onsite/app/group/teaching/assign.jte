@@ -83,7 +83,7 @@
             @endfor
           </fieldset>
           @endfor
-          <p class="hint-line">If people read a worked design before they try its interview, that interview gets no vote.</p>
+          <p class="hint-line">If people read a worked design before they try its interview, Onsite won't grade that interview as hire or no hire.</p>
         </div>
       </details>
       @endif

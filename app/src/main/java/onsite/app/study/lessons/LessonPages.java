@@ -113,7 +113,7 @@ public final class LessonPages implements Routes {
                 || app.lessons(user).hasOpened(lesson)) {
             record(user, lesson, isRead ? "" : LessonProgress.OPENED);
         }
-        context.redirect(lesson.address(), HttpStatus.SEE_OTHER);
+        context.redirect(lesson.address() + (isRead ? "?all#read" : ""), HttpStatus.SEE_OTHER);
     }
 
     private void record(UserContext user, Lesson lesson, String note) {

@@ -36,7 +36,12 @@
     @template.study.lessons.quiz(view = view)
     @endif
     @endfor
-    @if(view.isWorked() && !view.finished() && section.after() == view.sections().getLast().after())
+    !{boolean endsDesign = view.isWorked() && section.after() == view.sections().getLast().after();}
+    @if(endsDesign && view.finished())
+    <p class="row" id="read">
+      <span>You've read this worked design.</span> <a class="button primary" href="/today">Back to Today</a>
+    </p>
+    @elseif(endsDesign)
     <form method="post" action="${lesson.address()}/open">
       <button name="read" value="yes">Mark as read</button>
     </form>

@@ -4,94 +4,34 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
-import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.time.LocalDateTime;
-import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Random;
-import java.util.TreeMap;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import onsite.app.ApiClient;
-import onsite.app.TestGroup;
 import onsite.app.platform.rounds.InterviewLoopState;
 import onsite.app.platform.store.Assignment;
-import onsite.app.platform.store.AssignmentStore;
-import onsite.app.platform.store.ClassroomStore;
-import onsite.app.platform.store.GroupScope;
 import onsite.app.platform.store.Journal;
 import onsite.app.platform.store.JournalEntryKind;
-import onsite.app.platform.store.PersonId;
 import onsite.app.platform.store.PracticeEntry;
 import onsite.app.platform.store.Role;
 import onsite.app.platform.store.SessionId;
-import onsite.app.platform.store.Store;
 import onsite.app.platform.store.StoredInterviewTarget;
-import onsite.app.platform.store.SubmissionId;
-import onsite.app.platform.web.Html;
 import onsite.coach.memory.Rating;
 import onsite.exercise.ExerciseId;
-import onsite.exercise.Judgement;
 import onsite.exercise.Language;
 import onsite.exercise.Slug;
-import onsite.exercise.Submission;
 import onsite.exercise.TestScope;
 import onsite.exercise.Verdict;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-/// A group's server on PostgreSQL, whose clock stands still.
+/// Assignments, and what the teacher learns about them.
 @Tag("slow")
-class TeachingTest {
-    private static final Instant NOW = LocalDateTime.parse("2027-01-12T12:00")
-            .atZone(ZoneId.systemDefault())
-            .toInstant();
-    private static final LocalDate TODAY = LocalDate.ofInstant(NOW, ZoneId.systemDefault());
-    private static final String DUE = TODAY.plusDays(30).toString();
-    private static final String PRIVATE = "what only its author may read";
-
-    private static TestGroup group;
-    private static Store store;
-    private static AssignmentStore assignments;
-    private static ApiClient teacher;
-
-    private final Random random = new Random(1);
-    private int seconds;
-
-    @BeforeAll
-    static void start(@TempDir Path home) {
-        group = TestGroup.start(home, Map.of(), Clock.fixed(NOW, ZoneId.systemDefault()));
-        store = group.store();
-        assignments = new AssignmentStore(store);
-        teacher = group.signedIn("Mara", Role.TEACHER);
-    }
-
-    @AfterAll
-    static void stop() {
-        group.close();
-    }
-
-    @BeforeEach
-    void emptyTheGroup() {
-        assignments.dueSince(LocalDate.EPOCH).forEach(old -> assignments.setWithdrawn(old.n(), true));
-        var classrooms = new ClassroomStore(store);
-        classrooms.all().forEach(old -> classrooms.remove(old.n()));
-        store.members().all().stream()
-                .filter(member -> !member.name().equals("Mara"))
-                .forEach(member -> store.members().remove(member.person()));
-    }
-
+class TeachingTest extends TeachingFixture {
     @Test
     void theTeacherSeesWhoIsStuckOnWhatAndMembersSeeTheSame() throws Exception {
         assign("two-sum", "three-sum");
@@ -175,10 +115,10 @@ class TeachingTest {
         assertThat(text(teacher.get("/teaching"))).contains("1 working on it");
         assertThat(text(ada.get(page))).containsOnlyOnce("Mark as read");
 
-        ada.form(page + "/open", Map.of("read", "yes"));
+        assertThat(location(ada.form(page + "/open", Map.of("read", "yes")))).isEqualTo(page + "?all#read");
         ada.form(page + "/open", Map.of());
         assertThat(text(teacher.get("/teaching"))).contains("1 done");
-        assertThat(text(ada.get(page))).doesNotContain("Mark as read");
+        assertThat(text(ada.get(page))).contains("Back to Today").doesNotContain("Mark as read");
         assertThat(upNext(ada)).doesNotContain(page);
     }
 
@@ -191,13 +131,6 @@ class TeachingTest {
         assertThat(upNext(ada)).doesNotContain("Exercises, due");
         teacher.form(due, Map.of("due", TODAY.plusDays(7).toString()));
         assertThat(upNext(ada)).contains("Exercises, due");
-    }
-
-    /// The HTML of the first panel on Today.
-    private static String upNext(ApiClient person) throws Exception {
-        String page = person.get("/today").body();
-        int start = page.indexOf("<main");
-        return page.substring(start, page.indexOf("</section>", start));
     }
 
     @Test
@@ -384,132 +317,6 @@ class TeachingTest {
     }
 
     @Test
-    void onlyItsClassGetsAnAssignment() throws Exception {
-        ApiClient ada = sharing("Ada");
-        ApiClient ben = sharing("Ben");
-        String monday = classOf("Monday", "Ada");
-        String friday = classOf("Friday", "Ben");
-        assertThat(teacher.form("/teaching/classes", Map.of("name", "monday")).statusCode())
-                .isEqualTo(422);
-        for (String n : List.of(monday, friday)) {
-            var fields = Map.of("due", DUE, "exercise", "problem:trie", "class", n);
-            assertThat(location(teacher.form("/teaching/list", fields))).isEqualTo("/teaching?class=" + n);
-        }
-        teacher.form("/teaching/plan", Map.of("due", DUE, "level", "senior", "hours", "2", "class", monday));
-        long plan = assignments.dueSince(TODAY).getLast().n();
-        fail("Ada", "trie", 3);
-        fail("Ben", "trie", 3);
-
-        assertThat(text(ada.get("/assignments")))
-                .contains("for Monday", "Study plan")
-                .doesNotContain("for Friday");
-        assertThat(ben.form("/assignments/" + plan + "/plan", Map.of()).statusCode())
-                .isEqualTo(404);
-        assertThat(text(teacher.get("/teaching?class=" + friday)))
-                .contains("Wrong Answer: Ben")
-                .doesNotContain("Ada", "Study plan");
-        assertThat(text(teacher.get("/teaching")))
-                .contains("for Monday", "for Friday")
-                .doesNotContain("Ada and Ben");
-        assertThat(text(teacher.get("/teaching/" + plan + "/finished")))
-                .contains("Ada")
-                .doesNotContain("Ben");
-
-        teacher.form(
-                "/teaching/classes/" + friday + "/unenroll",
-                Map.of("person", "" + person("Ben").n()));
-        assertThat(upNext(ben)).doesNotContain("Exercises, due");
-        assertThat(upNext(ada)).contains("Exercises, due");
-        teacher.form("/teaching/classes/" + monday + "/delete", Map.of("confirmation", "Monday"));
-        assertThat(text(ada.get("/assignments"))).contains("Nothing is assigned");
-        assertThat(refused("list", Map.of("due", DUE, "exercise", "problem:trie", "class", monday)))
-                .contains("This class doesn't exist");
-    }
-
-    @Test
-    void aRosterEnrollsMembersAndInvitesTheOthersOnce() throws Exception {
-        store.members().setPassword(person("Ada"), "ada@x.example", "");
-        store.members().setPassword(person("Cy Wu"), "private@x.example", "");
-        ApiClient cy = group.signedIn("Cy Wu");
-        person("Ben Díaz");
-        String n = classOf("Roster");
-        String path = "/teaching/classes/" + n + "/roster";
-        var roster = Map.of("names", """
-                Email;Last name;First name
-                ada@x.example;Byron;Ada
-                ben@x.example;Diaz;Ben
-                cy@x.example;Wu;Cy
-                dee@x.example;Ray;Dee""");
-        HttpResponse<String> page = teacher.form(path, roster);
-        assertThat(text(page)).contains("Added from the group: Ada and Ben Díaz.");
-        List<String> links = Pattern.compile("/join/\\w+")
-                .matcher(page.body())
-                .results()
-                .map(MatchResult::group)
-                .toList();
-        assertThat(links).hasSize(2);
-        assertThat(text(teacher.form(path, roster)))
-                .contains("2 people were already invited")
-                .doesNotContain("/join/");
-
-        teacher.form(links.getFirst(), Map.of("enroll", "yes"));
-        assertThat(text(cy.get(links.getFirst()))).contains("to the class Roster", "Join the class as Cy Wu");
-        cy.form(links.getFirst(), Map.of("enroll", "yes"));
-        assertThat(group.nobody().get(links.getFirst()).statusCode()).isEqualTo(404);
-        group.nobody()
-                .form(
-                        links.getLast(),
-                        Map.of("name", "Dee", "email", "dee@x.example", "password", "correct horse battery staple"));
-        assertThat(text(teacher.get("/teaching/classes/" + n)))
-                .contains("4 people", "Cy Wu", "Dee")
-                .doesNotContain("Invited");
-    }
-
-    @Test
-    void aClassOfOneDoesntRevealWhatItsMemberHides() throws Exception {
-        ApiClient ada = sharing("Ada");
-        String n = classOf("Alone", "Ada");
-        teacher.form("/teaching/list", Map.of("due", DUE, "exercise", "problem:trie", "class", n));
-        String before = text(teacher.get("/teaching?class=" + n));
-        assertThat(before).contains("1 person shares only where they're stuck.");
-
-        submit("Ada", "trie", Verdict.ACCEPTED);
-        assertThat(text(teacher.get("/teaching?class=" + n))).isEqualTo(before);
-
-        ada.form("/assignments/completion", Map.of("share", "yes"));
-        assertThat(text(teacher.get("/teaching?class=" + n))).contains("1 done").doesNotContain("shares only");
-    }
-
-    @Test
-    void anInvitationReservesItsNameUntilItsNoLongerNeeded() throws Exception {
-        String path = "/teaching/classes/" + classOf("Reserved");
-        var roster = Map.of("names", "Jonas Müller\nSam Ito\nUma Rao");
-        List<String> links = Pattern.compile("/join/\\w+")
-                .matcher(teacher.form(path + "/roster", roster).body())
-                .results()
-                .map(MatchResult::group)
-                .toList();
-        var form = Map.of("name", "jonas muller", "email", "j@x.example", "password", "correct horse battery staple");
-
-        assertThat(text(group.nobody().form(links.get(1), form))).contains("Somebody was invited under this name");
-        assertThat(text(group.signedIn("Ada").form("/account/name", form))).contains("Somebody was invited");
-        assertThat(group.nobody().form(links.getFirst(), form).statusCode()).isEqualTo(303);
-
-        person("Uma Rao");
-        teacher.form(path + "/roster", roster);
-        assertThat(group.nobody().get(links.getLast()).statusCode()).isEqualTo(404);
-    }
-
-    @Test
-    void namesakesOnARosterEachGetAnInvitation() throws Exception {
-        person("Sam Lee");
-        var roster = Map.of("names", "Sam Lee, one@x.example\nSam Lee, two@x.example");
-        assertThat(text(teacher.form("/teaching/classes/" + classOf("Twins") + "/roster", roster)))
-                .containsPattern("one@x.example http.* two@x.example http")
-                .doesNotContain("Added from the group");
-    }
-
-    @Test
     void whoHasFinishedNeedsItsOwnConsentAndMembersSeeTheSameRow() throws Exception {
         String path = "/teaching/" + assign("two-sum", "trie") + "/finished";
         ApiClient ada = sharing("Ada");
@@ -543,15 +350,6 @@ class TeachingTest {
         assertThat(text(ada.get("/assignments"))).contains("Ada: " + words);
     }
 
-    /// @return its number
-    private static String classOf(String name, String... members) throws Exception {
-        String path = location(teacher.form("/teaching/classes", Map.of("name", name)));
-        for (String member : members) {
-            teacher.form(path + "/enroll", Map.of("person", "" + person(member).n()));
-        }
-        return path.substring("/teaching/classes/".length());
-    }
-
     @Test
     void morePeopleNeedNoMoreQueries() throws Exception {
         assign("two-sum", "drill:every-other-customer");
@@ -576,14 +374,6 @@ class TeachingTest {
         return fewest;
     }
 
-    private static String refused(String type, Map<String, String> fields) {
-        try {
-            return text(teacher.form("/teaching/" + type, fields));
-        } catch (Exception e) {
-            throw new AssertionError(e);
-        }
-    }
-
     private static long assign(String... exercises) throws Exception {
         var body = new StringBuilder("due=" + DUE);
         for (String exercise : exercises) {
@@ -605,21 +395,6 @@ class TeachingTest {
         return assignments.dueSince(TODAY).getLast().n();
     }
 
-    private static ApiClient sharing(String name) throws Exception {
-        ApiClient member = group.signedIn(name);
-        answer(member, "yes");
-        return member;
-    }
-
-    private static void answer(ApiClient member, String share) throws Exception {
-        assertThat(location(member.form("/assignments/consent", Map.of("share", share))))
-                .isEqualTo("/assignments");
-    }
-
-    private static PersonId person(String name) {
-        return group.member(name, Role.MEMBER).person();
-    }
-
     private static Journal journal(String name) {
         return store.journal(person(name));
     }
@@ -633,76 +408,9 @@ class TeachingTest {
         return InterviewLoopState.of(journal("Ada").sessions().of(id)).orElseThrow();
     }
 
-    private Instant later() {
-        return NOW.plusSeconds(++seconds);
-    }
-
     private PracticeEntry finish(String name, String exercise) {
         PracticeEntry done = PracticeEntry.rated(ExerciseId.of(exercise), Rating.AGAIN, Duration.ofMinutes(9), later());
         journal(name).done().add(done);
         return done;
-    }
-
-    private void fail(String name, String exercise, int times) {
-        for (int i = 0; i < times; i++) {
-            submit(name, exercise, Verdict.WRONG_ANSWER);
-        }
-    }
-
-    private void submit(String name, String exercise, Verdict verdict) {
-        run(name, exercise, verdict, new TestScope.All(), later());
-    }
-
-    private void run(String name, String exercise, Verdict verdict, TestScope scope, Instant at) {
-        ExerciseId id = ExerciseId.of(exercise);
-        var submission =
-                new Submission(id, Language.JAVA, new TreeMap<>(Map.of("Solution.java", PRIVATE)), Optional.empty());
-        var failure = new Judgement.Failure(
-                "twins",
-                Optional.of("[[3,3],6]"),
-                Optional.of("[0,1]"),
-                Optional.of(PRIVATE),
-                Optional.empty(),
-                PRIVATE,
-                Optional.empty());
-        var judgement = new Judgement(
-                verdict,
-                id,
-                Language.JAVA,
-                0,
-                0,
-                Optional.of(failure).filter(_ -> verdict != Verdict.ACCEPTED),
-                List.of(),
-                List.of(),
-                Optional.empty(),
-                Judgement.Timings.NONE,
-                0,
-                "");
-        SubmissionId run = SubmissionId.next(at, random);
-        PersonId person = person(name);
-        store.inTransaction(GroupScope.EVERYTHING, () -> {
-            store.submissions().accept(person, run, submission, scope, at);
-            store.submissions().judged(run, judgement, at);
-        });
-    }
-
-    private static String location(HttpResponse<String> response) {
-        return response.headers().firstValue("Location").orElseGet(() -> text(response));
-    }
-
-    /// What people read between the navigation and the end of the page.
-    private static String text(HttpResponse<String> response) {
-        String body = response.body();
-        String main = body.substring(Math.max(0, body.indexOf("<main")));
-        return new Html(main.replace("<", " <")).plain().replaceAll("\\s+", " ");
-    }
-
-    @Test
-    void aLongClassNameIsRefusedWithTheLimit() throws Exception {
-        HttpResponse<String> page = teacher.form("/teaching/classes", Map.of("name", "x".repeat(5_000)));
-
-        assertThat(page.statusCode()).isEqualTo(422);
-        assertThat(text(page)).contains("at most 80 characters");
-        assertThat(new ClassroomStore(store).all()).isEmpty();
     }
 }
