@@ -46,7 +46,8 @@ class ClassAtOnceTest {
 
             assertThat(other.get("/today").statusCode()).isEqualTo(200);
             for (int n = 0; n < MEMBERS; n++) {
-                assertThat(examples.get(n).get().body()).contains("Wrong Answer", "This code returns");
+                assertThat(examples.get(n).get().body())
+                        .contains("Wrong Answer", "This code returns", "heights = [2,7,");
                 HttpResponse<String> response = recordings.get(n).get();
                 assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
                 JsonNode recording = ApiClient.json(response);

@@ -34,6 +34,7 @@ import onsite.exercise.TestScope;
 /// @param versions the same code in each language
 /// @param scope all tests, or the recorded story of a broken lab
 /// @param input a problem's input in canonical JSON, which the code also runs on
+/// @param names the parameters as the lesson's input names them, which may differ from the problem's
 /// @param expected by key; the first is what the reader predicts
 /// @param answers right predictions, for a question that isn't about the returned value or the time
 public record JudgeClaim(
@@ -43,6 +44,7 @@ public record JudgeClaim(
         List<Submission> versions,
         TestScope scope,
         Optional<String> input,
+        List<String> names,
         SequencedMap<String, String> expected,
         List<String> answers)
         implements LessonBlock.Claim {
@@ -58,6 +60,7 @@ public record JudgeClaim(
             ExerciseRegistry.SQL,
             "sql");
     private static final Pattern STAGE = Pattern.compile("stage-(\\d)");
+    private static final Pattern NAME = Pattern.compile("(\\w+) = ");
 
     private record Written(
             String exercise,
@@ -90,8 +93,20 @@ public record JudgeClaim(
         Optional<Problem> problem = content.catalog().problem(id);
         SequencedMap<String, String> expected = expected(written, problem.isPresent());
         Optional<String> input = written.input.flatMap(text -> problem.map(it -> canonicalInput(it, text)));
+        List<String> names = NAME.matcher(written.input.orElse(""))
+                .results()
+                .map(name -> name.group(1))
+                .toList();
         return new JudgeClaim(
-                line, written.ask, folder.path(), versions, scope, input, expected, written.answers.orElse(List.of()));
+                line,
+                written.ask,
+                folder.path(),
+                versions,
+                scope,
+                input,
+                names,
+                expected,
+                written.answers.orElse(List.of()));
     }
 
     private static UntrustedFolder folder(ExerciseId id, LoadedContent content) throws UnreadableFileException {

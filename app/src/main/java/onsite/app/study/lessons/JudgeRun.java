@@ -5,6 +5,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import onsite.app.platform.context.Feature;
 import onsite.app.platform.report.GradedSubmission;
 import onsite.app.platform.report.Report;
@@ -190,7 +192,7 @@ record JudgeRun(
 
     private List<Fact> compared(String label, String input, String returned, Optional<String> expected) {
         return List.of(
-                new Fact(label, input(input)),
+                new Fact(label, withLessonsNames(input(input))),
                 new Fact("This code returns", returned),
                 new Fact(
                         "Correct code returns",
@@ -209,6 +211,18 @@ record JudgeRun(
 
     private String input(String json) {
         return InputNotation.showInput(signature.orElseThrow(), json);
+    }
+
+    /// @param input with one parameter on each line
+    private String withLessonsNames(String input) {
+        List<String> lines = input.lines().toList();
+        if (lines.size() != claim.names().size()) {
+            return input;
+        }
+        return IntStream.range(0, lines.size())
+                .mapToObj(
+                        i -> lines.get(i).replaceFirst("^\\w+ = ", claim.names().get(i) + " = "))
+                .collect(Collectors.joining("\n"));
     }
 
     private String answer(String input, String json) {

@@ -37,6 +37,7 @@ class JudgeRunTest {
                 List.of(code),
                 new TestScope.All(),
                 Optional.empty(),
+                List.of(),
                 expected,
                 List.of());
         var judgement = Judgement.of(
