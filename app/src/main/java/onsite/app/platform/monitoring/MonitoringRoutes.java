@@ -23,7 +23,7 @@ public record MonitoringRoutes(PrometheusMeterRegistry registry, SubmissionServi
         routes.get("/health", this::health, RouteAccess.ANYONE);
     }
 
-    /// A server without workers is still up: restarting it wouldn't bring them back.
+    /// A server without workers or a database is still up: restarting it wouldn't bring them back.
     private void health(Context context) {
         ObjectNode json = JsonResponses.object().put("status", "up").put("judging", submissions.underWay());
         submissions.workers().ifPresent(available -> {

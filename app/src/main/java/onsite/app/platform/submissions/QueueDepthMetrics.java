@@ -81,7 +81,8 @@ final class QueueDepthMetrics {
     }
 
     WorkerAvailability workers() {
-        return new WorkerAvailability(seen.workers());
+        Seen last = seen;
+        return new WorkerAvailability(last.workers(), last.up());
     }
 
     void databaseIsDown() {

@@ -7,7 +7,7 @@ import onsite.exercise.Language;
 import onsite.exercise.text.HumanFormat;
 
 /// The running workers that can take a group server's jobs, as of its last poll.
-public record WorkerAvailability(List<Machine> workers) {
+public record WorkerAvailability(List<Machine> workers, boolean isDatabaseUp) {
     public WorkerAvailability {
         workers = List.copyOf(workers);
     }
@@ -16,8 +16,11 @@ public record WorkerAvailability(List<Machine> workers) {
         return workers.stream().anyMatch(worker -> worker.languages().contains(language));
     }
 
-    /// Empty if every language has a worker.
+    /// Empty if the database answers, and Java, Python and Go each have a worker.
     public Optional<String> warning() {
+        if (!isDatabaseUp) {
+            return Optional.of("The database isn't answering.");
+        }
         if (workers.isEmpty()) {
             return Optional.of("No worker is running, so submissions have to wait.");
         }

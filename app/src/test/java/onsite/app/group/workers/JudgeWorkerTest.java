@@ -300,6 +300,10 @@ class JudgeWorkerTest {
 
         run.end(Judgements.accepted());
         assertThatThrownBy(() -> submit(ben, "refused")).isInstanceOf(DatabaseDownException.class);
+        while (server.workers().orElseThrow().isDatabaseUp()) {
+            Thread.sleep(50);
+        }
+        assertThat(server.workers().orElseThrow().warning()).contains("The database isn't answering.");
         sql(other, "alter database " + name + " allow_connections true");
 
         assertThat(last.get()).isInstanceOf(SubmissionEvent.Judged.class);
