@@ -87,6 +87,7 @@ final class VerdictFirstTest {
             assertThat(early).isHidden();
             assertThat(visit.page().locator("#verdict-line .gist")).containsText("Follow-up");
             assertThat(visit.verdict().boundingBox()).usingRecursiveComparison().isEqualTo(place);
+            assertThat(visit.page().locator("#evidence .say")).containsText("In the follow-up: ");
         }
     }
 

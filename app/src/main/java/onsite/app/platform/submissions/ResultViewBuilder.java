@@ -97,7 +97,7 @@ public record ResultViewBuilder(
                 message,
                 failure.flatMap(Failure::firstLine),
                 judged.map(Judgement::diagnostics).map(CompilerMessageView::of).orElse(List.of()),
-                all && failure.isPresent() ? evidence(failure.get(), problem) : List.of(),
+                all && failure.isPresent() ? evidence(failure.get(), isSolved, problem) : List.of(),
                 samples.stream().map(each -> sampleCase(each, cases, problem)).toList(),
                 all ? ComplexityClaimView.of(stored) : Optional.empty(),
                 growth,
@@ -170,13 +170,15 @@ public record ResultViewBuilder(
         return facts;
     }
 
-    private static List<SubmissionResultView.Evidence> evidence(Failure failure, Optional<Problem> problem) {
+    private static List<SubmissionResultView.Evidence> evidence(
+            Failure failure, boolean isFollowUp, Optional<Problem> problem) {
+        String test = isFollowUp ? "Failing follow-up test" : "Failing test";
         List<SubmissionResultView.Evidence> evidence = new ArrayList<>();
         failure.smallest()
                 .filter(smallest -> !smallest.input().isEmpty())
                 .ifPresent(smallest -> evidence.add(shown(
                         "smallest-input",
-                        "Smallest failing input",
+                        isFollowUp ? "Smallest failing input for the follow-up" : "Smallest failing input",
                         smallest.input(),
                         Optional.of(smallest.expected()),
                         smallest.answer(),
@@ -184,7 +186,7 @@ public record ResultViewBuilder(
         failure.input()
                 .ifPresent(input -> evidence.add(shown(
                         "failing-input",
-                        failure.test().isEmpty() ? "Failing test" : "Failing test: " + failure.test(),
+                        failure.test().isEmpty() ? test : test + ": " + failure.test(),
                         input,
                         failure.expected(),
                         failure.actual(),
