@@ -1,5 +1,7 @@
 package onsite.app;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -23,6 +25,7 @@ import onsite.app.platform.practice.LessonCatalog;
 import onsite.app.platform.terminal.BadInputException;
 import onsite.catalog.snapshot.LoadedContent;
 import onsite.exercise.ExerciseId;
+import org.slf4j.LoggerFactory;
 
 /// Requests exercise pages, and those that lessons link to, from a temporary server with an empty data folder, which it
 /// deletes afterward.
@@ -30,6 +33,10 @@ record ExercisePageSmokeCheck(CommandContext context) implements ExercisePageChe
 
     @Override
     public Map<ExerciseId, String> mistakes(List<ExerciseId> exercises) throws InterruptedException {
+        // The server would log the content's mistakes, which the check lists itself.
+        var log = (Logger) LoggerFactory.getLogger(Server.class);
+        Level usual = log.getLevel();
+        log.setLevel(Level.ERROR);
         try {
             Path home = Files.createTempDirectory("onsite-pages");
             try (Server server = Server.start(in(home), 0);
@@ -40,6 +47,8 @@ record ExercisePageSmokeCheck(CommandContext context) implements ExercisePageChe
             }
         } catch (IOException e) {
             throw new BadInputException("The pages can't be opened: " + e.getMessage() + ".", e);
+        } finally {
+            log.setLevel(usual);
         }
     }
 
