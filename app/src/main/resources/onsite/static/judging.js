@@ -42,7 +42,7 @@ const RETRIES_MAX = 20;
 
 const losses = {
   postponed: "Onsite can't finish this run now. If it was a submission, it will get its verdict later. If not, run it again.",
-  noWorker: `${NO_WORKER}.`,
+  noWorker: `${NO_WORKER}, and reload this page later.`,
   lost: "Connection lost. Submissions are saved: reload the page to check again.",
 };
 

@@ -17,7 +17,13 @@
   @else
   !{var transcripts = chrome.paging().page(view, "/transcripts");}
   <ul class="tasks">
-    @for(var link : transcripts.items())<li><a href="${link.address()}">${Icons.of("mic")}<span class="name">${link.name()}</span><span class="time">${link.at().words()}</span></a></li>@endfor
+    @for(var link : transcripts.items())
+    <li><a href="${link.address()}">
+      ${Icons.of("mic")}
+      <span class="name">${link.name()}</span>
+      <span class="time">${link.at().words()}</span>
+    </a></li>
+    @endfor
   </ul>
   @template.platform.web.pager(links = transcripts.links(), name = "Transcripts")
   @endif

@@ -14,6 +14,7 @@ import onsite.app.platform.terminal.BadInputException;
 import onsite.app.platform.terminal.ExitCode;
 import onsite.coach.plan.Plan;
 import onsite.coach.plan.PlanOutcome;
+import onsite.exercise.Language;
 import onsite.exercise.interview.Level;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -49,7 +50,7 @@ public final class PlanCommand implements Callable<Integer> {
     @Option(names = "--days-off", paramLabel = "D,D,…", description = "weekdays and dates, such as sat,sun")
     private String daysOff = "";
 
-    @Option(names = "--languages", paramLabel = "L,L,…", description = "java, python, go")
+    @Option(names = "--languages", paramLabel = "L,L,…", description = Language.IDS)
     private String languages = "";
 
     @Option(names = "--known", paramLabel = "T,T,…", description = "roadmap topics that you already know")
