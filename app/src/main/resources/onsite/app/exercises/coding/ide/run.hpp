@@ -153,16 +153,17 @@ inline const Json problem = [] {
     return parse(file);
 }();
 
-template <class... T> std::tuple<T...> decodeAll(const std::vector<Json>& values) {
+// Never freed: as in the judge, a class may keep references to the arguments of earlier calls.
+template <class... T> std::tuple<T...>& decodeAll(const std::vector<Json>& values) {
     [[maybe_unused]] size_t i = 0;
-    return {decode<T>(values.at(i++))...};
+    return *new std::tuple<T...>{decode<T>(values.at(i++))...};
 }
 
 // Calls a method whose parameters have the types T, and returns the answer, wherever the problem has it.
 template <class... T> Json call(const std::vector<Json>& values, auto method) {
     const std::string answer = problem["answer"].text;
     const int position = std::stoi(problem["argument"].text);
-    auto arguments = decodeAll<T...>(values);
+    auto& arguments = decodeAll<T...>(values);
     auto forEach = [&](auto visit) {
         [[maybe_unused]] int i = 0;
         std::apply([&](auto&... each) { (visit(each, i++ == position), ...); }, arguments);
@@ -203,7 +204,7 @@ template <class... T> Json call(const std::vector<Json>& values, auto method) {
 // T are the types of the constructor's parameters.
 template <class Target, class... T> void run(auto dispatch) {
     auto create = [](const std::vector<Json>& values) {
-        auto arguments = decodeAll<T...>(values);
+        auto& arguments = decodeAll<T...>(values);
         return std::apply([](auto&... each) { return std::make_unique<Target>(each...); }, arguments);
     };
     int number = 0;
