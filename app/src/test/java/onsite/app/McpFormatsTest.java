@@ -95,6 +95,8 @@ class McpFormatsTest {
                 .contains("answer_follow_ups");
     }
 
+    /// Also comes before those submissions, which would make Python the language of the statements.
+    @Order(2)
     @ParameterizedTest
     @MethodSource("formats")
     void theConversationGoesFromAFactToTheDebrief(String format) throws Exception {
