@@ -192,7 +192,7 @@ record JudgeRun(
 
     private List<Fact> compared(String label, String input, String returned, Optional<String> expected) {
         return List.of(
-                new Fact(label, withLessonsNames(input(input))),
+                new Fact(label, withNames(input(input), claim.names())),
                 new Fact("This code returns", returned),
                 new Fact(
                         "Correct code returns",
@@ -214,15 +214,22 @@ record JudgeRun(
     }
 
     /// @param input with one parameter on each line
-    private String withLessonsNames(String input) {
+    static String withNames(String input, List<String> names) {
         List<String> lines = input.lines().toList();
-        if (lines.size() != claim.names().size()) {
+        if (lines.size() != names.size() || isReordered(lines, names)) {
             return input;
         }
         return IntStream.range(0, lines.size())
-                .mapToObj(
-                        i -> lines.get(i).replaceFirst("^\\w+ = ", claim.names().get(i) + " = "))
+                .mapToObj(i -> lines.get(i).replaceFirst("^\\w+ = ", names.get(i) + " = "))
                 .collect(Collectors.joining("\n"));
+    }
+
+    /// Whether one of the names belongs to a parameter in another position.
+    private static boolean isReordered(List<String> lines, List<String> names) {
+        return IntStream.range(0, lines.size()).anyMatch(i -> {
+            int position = names.indexOf(lines.get(i).split(" = ", 2)[0]);
+            return position >= 0 && position != i;
+        });
     }
 
     private String answer(String input, String json) {

@@ -21,6 +21,19 @@ import org.junit.jupiter.params.provider.CsvSource;
 class JudgeRunTest {
     @ParameterizedTest
     @CsvSource({
+        "prices budget, prices = [3];budget = 6",
+        "prices target, prices = [3];target = 6",
+        "target nums, nums = [3];target = 6",
+        "target prices, nums = [3];target = 6",
+        "prices, nums = [3];target = 6"
+    })
+    void noValueGetsAnotherParametersName(String names, String shown) {
+        assertThat(JudgeRun.withNames("nums = [3]\ntarget = 6", List.of(names.split(" "))))
+                .isEqualTo(shown.replace(';', '\n'));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
         "wrong-answer, WRONG_ANSWER, true",
         "accepted, WRONG_ANSWER, false",
         "accepted, JUDGE_ERROR, false",
