@@ -122,8 +122,9 @@ final class SpeakingTest {
         try (Onsite onsite = Onsite.start(home);
                 Browser browser = stage.browserHearing(synthesize("Unused", "anull"));
                 Visit visit = new Visit(browser, onsite.address(), Look.WIDE).expectRefusals()) {
-            visit.page().addInitScript(VOICES + MICROPHONE + "window.talksOn = true;");
+            visit.page().addInitScript(VOICES + MICROPHONE);
             Page page = begin(visit);
+            page.evaluate("window.talksOn = true"); // on this page only
             Locator mine = page.locator("#talk-log .me[id]");
             page.getByLabel("Hands-free").check();
             page.waitForFunction("() => speechSynthesis.speaking");
