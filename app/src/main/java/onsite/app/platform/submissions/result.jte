@@ -4,7 +4,9 @@
 @param boolean everyTest = false
 !{gg.jte.Content said = @`
 @if(!result.message().isEmpty() && result.messages().isEmpty())
-<p class="say">${result.solved() ? "In the follow-up: " : ""}@if(result.line().isPresent())<button type="button" class="small at" data-line="${result.line().get()}" data-column="0" data-severity="error" data-text="${result.message()}">Line ${result.line().get()}</button> @endif${result.message()}</p>
+<p class="say">${result.solved() ? "In the follow-up: " : ""}@if(result.line().isPresent())<button type="button" class="small at"
+  data-line="${result.line().get()}" data-column="0" data-severity="error"
+  data-text="${result.message()}">Line ${result.line().get()}</button> @endif${result.message()}</p>
 @endif
 `;}
 @template.platform.submissions.frame(

@@ -37,7 +37,7 @@ public record CustomCardPages(AppContext app) implements Routes {
     /// @param cards one page, newest first
     /// @param removed a deleted card that can be restored
     /// @param deck the only one in the list; empty for all
-    /// @param place the query string that returns to this deck and page
+    /// @param listQuery the query string that returns to this deck and page
     public record View(
             String id,
             Form form,
@@ -45,7 +45,7 @@ public record CustomCardPages(AppContext app) implements Routes {
             Page<JournalEntry<CustomCard>> cards,
             Optional<JournalEntry<CustomCard>> removed,
             String deck,
-            String place) {}
+            String listQuery) {}
 
     /// The address of the list.
     public static String address(String deck) {
@@ -67,8 +67,8 @@ public record CustomCardPages(AppContext app) implements Routes {
         routes.post(PATH + "/{id}/remove", context -> {
             String id = saved(context).id();
             cards(context).remove(id, app.now());
-            String place = place(context);
-            String query = (place.isEmpty() ? "?" : place + "&") + "removed=" + id;
+            String listQuery = listQuery(context);
+            String query = (listQuery.isEmpty() ? "?" : listQuery + "&") + "removed=" + id;
             context.redirect(PATH + query + "#removed", HttpStatus.SEE_OTHER);
         });
         routes.post(PATH + "/{id}/restore", this::restore);
@@ -80,14 +80,14 @@ public record CustomCardPages(AppContext app) implements Routes {
             throw HttpErrors.unprocessable("No room for this card", CardAllowance.REFUSAL);
         }
         cards(context).restore(card.id(), app.now());
-        context.redirect(PATH + place(context) + "#yours", HttpStatus.SEE_OTHER);
+        context.redirect(PATH + listQuery(context) + "#yours", HttpStatus.SEE_OTHER);
     }
 
     private static String deck(Context context) {
         return FormParams.query(context, "deck").orElse("");
     }
 
-    private static String place(Context context) {
+    private static String listQuery(Context context) {
         return Paging.of(context).here(FormParams.address("", Map.of("deck", deck(context))));
     }
 
@@ -116,7 +116,7 @@ public record CustomCardPages(AppContext app) implements Routes {
                 Paging.of(context).sized(PAGE_SIZE).page(listed, address(deck)),
                 FormParams.query(context, "removed").flatMap(cards::find).filter(JournalEntry::removed),
                 deck,
-                place(context));
+                listQuery(context));
         app.show(context, "study/cards/own", "Your cards", Section.PRACTICE, view);
     }
 
@@ -155,8 +155,8 @@ public record CustomCardPages(AppContext app) implements Routes {
                     .filter(old -> !old.body().equals(card) && FormParams.isOutdated(context, old.at()))
                     .isEmpty()) {
                 cards(context).put(id, card, app.now());
-                String place = place(context);
-                context.redirect(place.isEmpty() ? PATH : PATH + place + "#yours", HttpStatus.SEE_OTHER);
+                String listQuery = listQuery(context);
+                context.redirect(listQuery.isEmpty() ? PATH : PATH + listQuery + "#yours", HttpStatus.SEE_OTHER);
                 return;
             } else {
                 form.complain("seen", "outdated");

@@ -11,7 +11,7 @@
     <h1>${isNew ? "Write a card" : "Edit your card"}</h1>
     <p class="lead">You get ten new cards a day, starting with your own. You can use Markdown.</p>
   </header>
-  <form method="post" action="/cards/${view.id()}${isNew ? "" : view.place()}" class="stack" data-unsaved>
+  <form method="post" action="/cards/${view.id()}${isNew ? "" : view.listQuery()}" class="stack" data-unsaved>
     @template.platform.web.restored()
     @if(!form.complaint("seen").isEmpty())@template.platform.web.outdated(address = "/cards/" + view.id())@endif
     <input type="hidden" name="seen" value="${view.seen()}">
@@ -28,12 +28,12 @@
     <div class="row">
       <button class="primary big">${isNew ? "Add card" : "Save"}</button>
       @if(!isNew)
-      <a class="or" href="/cards${view.place()}#yours">Cancel</a>
+      <a class="or" href="/cards${view.listQuery()}#yours">Cancel</a>
       @endif
     </div>
   </form>
   @if(view.removed().isPresent())
-  <form method="post" action="/cards/${view.removed().get().id()}/restore${view.place()}" id="removed" class="notice row" role="status">
+  <form method="post" action="/cards/${view.removed().get().id()}/restore${view.listQuery()}" id="removed" class="notice row" role="status">
     <span>Removed “${CustomCardPages.title(view.removed().get().body().question())}”</span>
     <button class="small">Undo</button>
   </form>
@@ -47,8 +47,8 @@
     <ul class="notes">@for(var card : view.cards().items())
       !{String title = CustomCardPages.title(card.body().question());}
       <li>
-        <p><a href="/cards/${card.id()}${view.place()}">${title}</a></p>
-        <form method="post" action="/cards/${card.id()}/remove${view.place()}">
+        <p><a href="/cards/${card.id()}${view.listQuery()}">${title}</a></p>
+        <form method="post" action="/cards/${card.id()}/remove${view.listQuery()}">
           <button class="plain" aria-label="Remove ${title}">Remove</button>
         </form>
       </li>

@@ -137,7 +137,7 @@ abstract class TeachingFixture {
                 Language.JAVA,
                 0,
                 0,
-                Optional.of(failure).filter(_ -> verdict != Verdict.ACCEPTED),
+                verdict == Verdict.ACCEPTED ? Optional.empty() : Optional.of(failure),
                 List.of(),
                 List.of(),
                 Optional.empty(),
