@@ -82,6 +82,11 @@ public final class RoomPresenceRegistry implements AutoCloseable {
     }
 
     public void leave(SessionId id, Object who) {
+        if (Thread.holdsLock(this)) {
+            // A broken socket closes in the middle of a broadcast. Announcing under this lock could deadlock.
+            Thread.ofVirtual().name("leaving").start(() -> leave(id, who));
+            return;
+        }
         Name loop = Name.of(id);
         synchronized (this) {
             Room room = rooms.get(loop);

@@ -6,6 +6,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import onsite.app.interview.mock.RoomPresenceRegistry.Side;
 import onsite.app.platform.store.SessionId;
 import onsite.app.platform.store.Store;
@@ -14,6 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 class RoomPresenceRegistryTest {
@@ -69,6 +72,29 @@ class RoomPresenceRegistryTest {
 
         otherServer.leave(LOOP, 2);
         assertThat(candidate).endsWith(ABSENT);
+    }
+
+    @Test
+    @Timeout(60)
+    void aConnectionThatClosesDuringABroadcastLeavesOutsideTheLock() throws Exception {
+        Consumer<String> breaking = message -> {
+            if (message.equals(RoomPresenceRegistry.CHANGED)) {
+                rooms.leave(LOOP, 1);
+            }
+        };
+        rooms.join(LOOP, Side.CANDIDATE, 1, breaking, null);
+        var announcedUnderLock = new CompletableFuture<Boolean>();
+        Consumer<String> watching = message -> {
+            if (message.equals(ABSENT)) {
+                announcedUnderLock.complete(Thread.holdsLock(rooms));
+            }
+        };
+        otherServer.join(LOOP, Side.INTERVIEWER, 2, watching, null);
+
+        rooms.changed(LOOP);
+
+        assertThat(announcedUnderLock.get()).isFalse();
+        assertThat(rooms.has(LOOP, Side.CANDIDATE)).isFalse();
     }
 
     @Test
