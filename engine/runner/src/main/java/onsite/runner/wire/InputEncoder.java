@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.lang.ref.SoftReference;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -11,23 +12,26 @@ import java.util.WeakHashMap;
 import onsite.exercise.Parameter;
 import onsite.exercise.Signature;
 
-/// Encodes test inputs as columns. Caches each result for as long as its input string is reachable. Thread-safe.
+/// Encodes test inputs as columns. Caches each result while its input string is reachable and in use. Thread-safe.
 public final class InputEncoder {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     @SuppressWarnings("ArrayRecordComponent") // nobody changes it
     private record Encoded(Signature signature, byte[] bytes) {}
 
-    private final Map<String, Encoded> known = Collections.synchronizedMap(new WeakHashMap<>());
+    /// A `WeakHashMap` drops the values of collected keys only when it's next used. Soft values let a resting server
+    /// free them, too.
+    private final Map<String, SoftReference<Encoded>> known = Collections.synchronizedMap(new WeakHashMap<>());
 
     /// @param input JSON of the signature's types
     /// @return the body of a frame; don't change it
     /// @throws IOException if the input doesn't have those types
     public byte[] encode(Signature signature, String input) throws IOException {
-        Encoded found = known.get(input);
+        SoftReference<Encoded> cached = known.get(input);
+        Encoded found = cached == null ? null : cached.get();
         if (found == null || !found.signature().equals(signature)) {
             found = new Encoded(signature, columns(signature, input));
-            known.put(input, found);
+            known.put(input, new SoftReference<>(found));
         }
         return found.bytes();
     }
