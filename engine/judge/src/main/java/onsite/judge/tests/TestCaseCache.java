@@ -1,12 +1,6 @@
 package onsite.judge.tests;
 
-import java.io.BufferedReader;
-import java.io.BufferedWriter;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.io.OutputStream;
-import java.io.OutputStreamWriter;
 import java.lang.ref.SoftReference;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -22,12 +16,8 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import java.util.zip.Deflater;
-import java.util.zip.GZIPInputStream;
-import java.util.zip.GZIPOutputStream;
 import onsite.exercise.Language;
 import onsite.exercise.Problem;
-import onsite.runner.sandbox.CacheFile;
 
 /// Generates each package version's tests on first use, and caches them on disk and in soft references.
 public final class TestCaseCache {
@@ -40,9 +30,6 @@ public final class TestCaseCache {
 
     /// Ends the key of a set that lacks its follow-up tests. The whole set replaces it.
     private static final String BEGUN = "-begun";
-
-    /// Part of each file's name. Change it whenever the lines of a test change.
-    private static final String FILE_FORMAT = "v2";
 
     private final Path folder;
     private final Path extras;
@@ -136,7 +123,7 @@ public final class TestCaseCache {
             return remembered;
         }
         try {
-            List<TestCase> tests = read(file(key));
+            List<TestCase> tests = TestCaseFile.read(file(key));
             inMemory.put(key, new SoftReference<>(tests));
             return Optional.of(tests);
         } catch (IOException _) { // missing or damaged
@@ -145,7 +132,7 @@ public final class TestCaseCache {
     }
 
     private void keep(Problem problem, String key, List<TestCase> tests) throws IOException {
-        write(tests, file(key));
+        TestCaseFile.write(tests, file(key));
         deleteOthers(problem, file(key));
         inMemory.put(key, new SoftReference<>(tests));
     }
@@ -187,17 +174,17 @@ public final class TestCaseCache {
         Path file = extras.resolve(
                 key(problem) + "-" + UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)) + ".gz");
         try {
-            return read(file);
+            return TestCaseFile.read(file);
         } catch (IOException _) { // missing or damaged
             List<TestCase> tests = maker.make();
-            write(tests, file);
+            TestCaseFile.write(tests, file);
             deleteOthers(problem, file);
             return tests;
         }
     }
 
     private String key(Problem problem) {
-        return problem.slug() + "-" + problem.version() + "-" + harness + "-" + FILE_FORMAT;
+        return problem.slug() + "-" + problem.version() + "-" + harness + "-" + TestCaseFile.FORMAT;
     }
 
     private static Collection<List<TestCase>> families(List<TestCase> tests) {
@@ -224,49 +211,5 @@ public final class TestCaseCache {
                 }
             }
         }
-    }
-
-    /// Uses the fastest compression, because the user is waiting.
-    private static final class FastGzip extends GZIPOutputStream {
-        FastGzip(OutputStream out) throws IOException {
-            super(out, 1 << 16);
-            def.setLevel(Deflater.BEST_SPEED);
-        }
-    }
-
-    private static void write(List<TestCase> tests, Path file) throws IOException {
-        var bytes = new ByteArrayOutputStream();
-        try (var out = new BufferedWriter(new OutputStreamWriter(new FastGzip(bytes), StandardCharsets.UTF_8))) {
-            for (TestCase test : tests) {
-                out.append(test.kind().name()).append('\n');
-                out.append(test.name()).append('\n');
-                out.append(Integer.toString(test.size())).append('\n');
-                out.append(test.input()).append('\n');
-                out.append(test.expected()).append('\n');
-                out.append(test.followUp()).append('\n');
-                out.append(Integer.toString(test.level().orElse(0))).append('\n');
-            }
-        }
-        CacheFile.write(file, bytes.toByteArray());
-    }
-
-    private static List<TestCase> read(Path file) throws IOException {
-        var tests = new ArrayList<TestCase>();
-        try (var in = new BufferedReader(new InputStreamReader(
-                new GZIPInputStream(Files.newInputStream(file), 1 << 16), StandardCharsets.UTF_8))) {
-            for (String kind = in.readLine(); kind != null; kind = in.readLine()) {
-                tests.add(new TestCase(
-                        TestCase.Kind.valueOf(kind),
-                        in.readLine(),
-                        Integer.parseInt(in.readLine()),
-                        in.readLine(),
-                        in.readLine(),
-                        in.readLine(),
-                        Optional.of(Integer.parseInt(in.readLine())).filter(level -> level > 0)));
-            }
-        } catch (IllegalArgumentException e) {
-            throw new IOException(file + " is damaged", e);
-        }
-        return List.copyOf(tests);
     }
 }
