@@ -18,6 +18,7 @@ import onsite.app.platform.command.CommandContext;
 import onsite.app.platform.command.RunningServerInfo;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.PerPersonCache;
+import onsite.app.platform.jvm.BackgroundAotTraining;
 import onsite.app.platform.modelclient.LanguageModelSettings;
 import onsite.app.platform.practice.PracticeHistory;
 import onsite.app.platform.store.DataFolder;
@@ -97,7 +98,12 @@ record LocalDeployment(CommandContext context, DataFolder home, int port) implem
         Executor threads =
                 task -> Thread.ofPlatform().daemon().name("remembering").start(task);
         return CompletableFuture.supplyAsync(() -> practice.of(PersonId.LOCAL), threads)
-                .thenCompose(history -> history.readAhead(threads))
+                .thenCompose(history -> {
+                    if (BackgroundAotTraining.isDue()) { // then the lists of exercises aren't cached yet, either
+                        var _ = CompletableFuture.runAsync(history.exercises()::loadAll, threads);
+                    }
+                    return history.readAhead(threads);
+                })
                 .exceptionally(e -> {
                     log.debug("the practice history can't be read ahead; the first page that needs it tries again", e);
                     return null;

@@ -46,7 +46,8 @@ final class KataReader {
             return new TestProgramSpec.Shared(
                     statement,
                     promises.map(value -> ViolatedGuaranteeFinder.read(value, statement))
-                            .orElse(ViolatedGuaranteeFinder.NONE),
+                            .orElse(ViolatedGuaranteeFinder.NONE)
+                            .withCrashes(statement),
                     words.map(OutputWordDescriptions::read).orElse(OutputWordDescriptions.NONE));
         }
 

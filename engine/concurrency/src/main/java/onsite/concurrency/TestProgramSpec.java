@@ -48,7 +48,7 @@ record TestProgramSpec(
                         value.text().ifPresent(text -> calls.put(name, TestProgramGenerator.calls(text))));
         ViolatedGuaranteeFinder promises = promise.map(value -> ViolatedGuaranteeFinder.read(value, shared.statement))
                 .orElse(ViolatedGuaranteeFinder.NONE)
-                .before(shared.promises.withCrashes(shared.statement));
+                .before(shared.promises);
         OutputWordDescriptions glossary = words.map(OutputWordDescriptions::read)
                 .orElse(OutputWordDescriptions.NONE)
                 .before(shared.words);

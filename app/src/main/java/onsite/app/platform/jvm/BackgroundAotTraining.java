@@ -24,9 +24,14 @@ public record BackgroundAotTraining(String launcher, BooleanSupplier judging) im
     /// A pause ends after 30 seconds, in case a verdict waits for a lock that the training holds.
     private static final int PAUSE_POLLS_MAX = 30_000 / POLL_MILLIS;
 
+    /// Whether this server started without an AOT cache, as it does after an installation or a build.
+    public static boolean isDue() {
+        return Boolean.getBoolean("onsite.untrained");
+    }
+
     /// Empty unless the launcher asked for it.
     public static Optional<BackgroundAotTraining> ifDue(BooleanSupplier judging) {
-        if (!Boolean.getBoolean("onsite.untrained")) {
+        if (!isDue()) {
             return Optional.empty();
         }
         return Optional.ofNullable(System.getProperty("onsite.launcher"))

@@ -76,6 +76,12 @@ public final class ExerciseRegistry {
         return types;
     }
 
+    /// Loads every type, the last one first. A page loads them in order, so one that's requested meanwhile shares the
+    /// work.
+    public void loadAll() {
+        types.reversed().forEach(type -> type.exercises().get());
+    }
+
     public Stream<ExerciseInfo> all() {
         return types.stream().flatMap(collection -> collection.exercises().get().stream());
     }

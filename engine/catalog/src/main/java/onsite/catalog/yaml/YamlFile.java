@@ -27,10 +27,22 @@ public final class YamlFile {
     /// Cleans up text pasted from a web page or a document: replaces non-breaking spaces where YAML needs plain
     /// ones, and drops a trailing `---`. Preserves line numbers.
     public static String tidied(String text) {
-        String spaced = SYNTAX_SPACES
-                .matcher(text)
-                .replaceAll(it -> " ".repeat(it.group().length()));
-        return LAST_SEPARATOR.matcher(spaced).replaceFirst("\n");
+        String spaced = hasSpecialSpace(text)
+                ? SYNTAX_SPACES
+                        .matcher(text)
+                        .replaceAll(it -> " ".repeat(it.group().length()))
+                : text;
+        return spaced.contains("\n---") ? LAST_SEPARATOR.matcher(spaced).replaceFirst("\n") : spaced;
+    }
+
+    /// Few files have one, and the patterns would take a third of the time to parse the others.
+    private static boolean hasSpecialSpace(String text) {
+        for (char c : text.toCharArray()) {
+            if (c > ' ' && Character.getType(c) == Character.SPACE_SEPARATOR) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /// Parses a file's top-level mapping. The file may be empty.
