@@ -37,7 +37,8 @@ public final class YamlFile {
 
     /// Few files have one, and the patterns would take a third of the time to parse the others.
     private static boolean hasSpecialSpace(String text) {
-        for (char c : text.toCharArray()) {
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
             if (c > ' ' && Character.getType(c) == Character.SPACE_SEPARATOR) {
                 return true;
             }
