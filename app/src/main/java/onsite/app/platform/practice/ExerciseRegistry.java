@@ -79,7 +79,9 @@ public final class ExerciseRegistry {
     /// Loads every type, the last one first. A page loads them in order, so one that's requested meanwhile shares the
     /// work.
     public void loadAll() {
-        types.reversed().forEach(type -> type.exercises().get());
+        for (ExercisesOfType type : types.reversed()) {
+            var _ = type.exercises().get();
+        }
     }
 
     public Stream<ExerciseInfo> all() {
