@@ -76,8 +76,7 @@ public final class ExerciseRegistry {
         return types;
     }
 
-    /// Loads every type, the last one first. A page loads them in order, so one that's requested meanwhile shares the
-    /// work.
+    /// Loads every type, the last one first. Pages start with the first type, so the two threads split the work.
     public void loadAll() {
         for (ExercisesOfType type : types.reversed()) {
             var _ = type.exercises().get();

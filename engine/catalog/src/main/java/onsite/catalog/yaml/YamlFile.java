@@ -35,7 +35,7 @@ public final class YamlFile {
         return spaced.contains("\n---") ? LAST_SEPARATOR.matcher(spaced).replaceFirst("\n") : spaced;
     }
 
-    /// Few files have one, and the patterns would take a third of the time to parse the others.
+    /// Few files have one, and this check is much faster than the regular expression.
     private static boolean hasSpecialSpace(String text) {
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
