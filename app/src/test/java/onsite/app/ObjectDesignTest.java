@@ -137,7 +137,8 @@ class ObjectDesignTest {
         assertThat(api.get(PAGE).body()).contains("charge by the hour", "class Spots");
         assertThat(api.get("/submissions").body()).contains("Parking lot, stage 1");
         assertThat(submit("object:parking-lot-stage-2", stage(2).tangled(), "AC"))
-                .contains("Stage 2 passed", "A good design", "Changes in ParkingLot.java");
+                .contains("Stage 2 passed", "A good design", "Changes in ParkingLot.java")
+                .contains("statements of your old code", "Formatting and comments");
     }
 
     @Test

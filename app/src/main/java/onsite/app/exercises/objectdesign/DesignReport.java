@@ -99,7 +99,7 @@ final class DesignReport {
     /// The things that Onsite didn't check in accepted code, as sentences.
     private String unmeasured() {
         String rework =
-                "You passed stage %d in another language, so Onsite can't count how many lines this requirement changed."
+                "You passed stage %d in another language, so Onsite can't count how much code this requirement changed."
                         .formatted(stage.number() - 1);
         boolean switched = graded.previous().isPresent() && before.isEmpty();
         return (unassessed() + " " + (switched ? rework : "")).strip();
@@ -130,17 +130,12 @@ final class DesignReport {
 
     private List<ReportBlock> rework(Submission old) {
         DesignStage previous = ObjectDesignEditorAdapter.stage(design, stage.number() - 1, stage.language());
-        CodeChurnMetric yours =
-                CodeChurnMetric.between(old.files(), graded.submission().files());
         var blocks = new ArrayList<ReportBlock>();
         if (accepted) {
-            blocks.add(new CodeChurnFigure(
-                    yours,
-                    CodeChurnMetric.between(previous.reference(), stage.reference())
-                            .lines(),
-                    CodeChurnMetric.between(previous.tangled(), stage.tangled()).lines()));
+            blocks.add(CodeChurnFigure.of(old.files(), graded.submission().files(), previous, stage));
         }
-        for (CodeChurnMetric.File file : yours.files()) {
+        for (ChangedFile file :
+                ChangedFile.between(old.files(), graded.submission().files())) {
             String change = file.change() + " since stage " + previous.number();
             blocks.add(new ReportBlock.Diff(
                     file.name(), change, file.diff(), accepted && file.change().equals("changed")));

@@ -12,11 +12,6 @@ import java.util.stream.Stream;
 public final class DesignReview {
     private static final int FINDINGS_MAX = 3;
 
-    private static final int CHARACTERS_MAX = 64 * 1024;
-
-    /// Deeper nesting costs the parser and the rules far more time and memory than the code's length suggests.
-    private static final int NESTING_MAX = 40;
-
     private static final List<DesignReviewRule> RULES = List.of(
             new StaticStateRule(),
             new AnemicClassRule(),
@@ -41,10 +36,6 @@ public final class DesignReview {
     /// @param reference a good solution, which shows how many types are enough
     public static List<DesignFlaw> of(
             Map<String, String> files, Map<String, String> given, Map<String, String> reference) {
-        if (files.values().stream().mapToInt(String::length).sum() > CHARACTERS_MAX
-                || files.values().stream().anyMatch(text -> nesting(text) > NESTING_MAX)) {
-            return List.of();
-        }
         try {
             var size = new TooManyTypesRule(types(reference));
             return ParsedProgram.parse(files, given)
@@ -59,19 +50,6 @@ public final class DesignReview {
         return files.values().stream()
                 .mapToInt(text -> (int) TYPE.matcher(text).results().count())
                 .sum();
-    }
-
-    private static int nesting(String text) {
-        int depth = 0;
-        int most = 0;
-        for (int i = 0; i < text.length(); i++) {
-            switch (text.charAt(i)) {
-                case '(', '{', '[' -> most = Math.max(most, ++depth);
-                case ')', '}', ']' -> depth = Math.max(0, depth - 1);
-                default -> {}
-            }
-        }
-        return most;
     }
 
     private static List<DesignFlaw> best(ParsedProgram program, DesignReviewRule size) {

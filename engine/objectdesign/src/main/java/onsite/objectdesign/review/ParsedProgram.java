@@ -24,6 +24,7 @@ import javax.lang.model.element.Modifier;
 import javax.tools.DiagnosticCollector;
 import javax.tools.JavaFileObject;
 import javax.tools.SimpleJavaFileObject;
+import javax.tools.StandardLocation;
 import javax.tools.ToolProvider;
 import org.jspecify.annotations.Nullable;
 
@@ -33,11 +34,21 @@ import org.jspecify.annotations.Nullable;
 /// @param own types that the candidate declared, including nested ones
 /// @param given types of the interviewer
 record ParsedProgram(List<DeclaredType> own, List<DeclaredType> given, SourcePositions positions) {
+    private static final int CHARACTERS_MAX = 64 * 1024;
 
-    /// @return empty if the code has syntax errors
+    /// Deeper nesting costs the parser and the rules far more time and memory than the code's length suggests.
+    private static final int NESTING_MAX = 40;
+
+    /// @return empty if the code has syntax errors, or is very long or deeply nested
     static Optional<ParsedProgram> parse(Map<String, String> files, Map<String, String> given) {
-        try {
-            var javac = ToolProvider.getSystemJavaCompiler();
+        if (files.values().stream().mapToInt(String::length).sum() > CHARACTERS_MAX
+                || files.values().stream().anyMatch(text -> nesting(text) > NESTING_MAX)) {
+            return Optional.empty();
+        }
+        var javac = ToolProvider.getSystemJavaCompiler();
+        try (var fileManager = javac.getStandardFileManager(null, null, null)) {
+            // Otherwise, javac searches all of our jars for plugins, which takes far longer than parsing.
+            fileManager.setLocation(StandardLocation.CLASS_PATH, List.of());
             var complaints = new DiagnosticCollector<JavaFileObject>();
             var sources = Stream.concat(
                             files.entrySet().stream().filter(file -> !given.containsKey(file.getKey())),
@@ -45,7 +56,7 @@ record ParsedProgram(List<DeclaredType> own, List<DeclaredType> given, SourcePos
                     .map(ParsedProgram::source)
                     .toList();
             var task = (JavacTask)
-                    javac.getTask(new StringWriter(), null, complaints, List.of("-proc:none"), null, sources);
+                    javac.getTask(new StringWriter(), fileManager, complaints, List.of("-proc:none"), null, sources);
             var own = new ArrayList<DeclaredType>();
             var theirs = new ArrayList<DeclaredType>();
             for (CompilationUnitTree unit : task.parse()) {
@@ -59,6 +70,19 @@ record ParsedProgram(List<DeclaredType> own, List<DeclaredType> given, SourcePos
         } catch (IOException e) {
             throw new UncheckedIOException(e); // the sources are in memory
         }
+    }
+
+    private static int nesting(String text) {
+        int depth = 0;
+        int most = 0;
+        for (int i = 0; i < text.length(); i++) {
+            switch (text.charAt(i)) {
+                case '(', '{', '[' -> most = Math.max(most, ++depth);
+                case ')', '}', ']' -> depth = Math.max(0, depth - 1);
+                default -> {}
+            }
+        }
+        return most;
     }
 
     private static JavaFileObject source(Map.Entry<String, String> file) {

@@ -44,6 +44,12 @@ final class SyntaxTrees {
         return nodes(root, _ -> false);
     }
 
+    /// The nodes directly below this one.
+    static List<Tree> children(Tree parent) {
+        List<Tree> nodes = nodes(parent, node -> !node.equals(parent));
+        return nodes.subList(1, nodes.size());
+    }
+
     /// The nodes of one kind, in preorder.
     static <T extends Tree> Stream<T> find(@Nullable Tree root, Class<T> kind) {
         return nodes(root).stream().filter(kind::isInstance).map(kind::cast);
