@@ -105,6 +105,21 @@ class LabGraderTest {
     }
 
     @Test
+    void anExactCounterNeedsNoRetriesAndItsStatementSaysSo() throws InterruptedException {
+        List<Fault> threeLostMessages = Stream.of("n2", "n3", "n4")
+                .map(to -> Fault.of(Fault.Kind.LOST, 100, 130, 0, "n1", to))
+                .toList();
+        var story = new Story(5, 7, List.of(ClientRequest.of(100, 1, "n1", "like")), threeLostMessages, List.of());
+        String sendsOnce = solution(3, Language.PYTHON);
+
+        assertThat(sendsOnce).doesNotContain(".after(");
+        assertThat(judged(3, Language.PYTHON, sendsOnce, custom(story), JudgingListener.NONE)
+                        .verdict())
+                .isEqualTo(Verdict.ACCEPTED);
+        assertThat(LAB.stages().getLast().statement()).contains("you don't have to resend lost messages");
+    }
+
+    @Test
     void aFailureIsAnnouncedThenShrunkAndAFixPassesItsStory() throws InterruptedException {
         var announced = new ArrayList<Verdict>();
         var progress = new JudgingListener() {
