@@ -1,4 +1,4 @@
-// An AtomicLong counts all arrivals, and each thread looks at it until its round is complete.
+// Spins on an AtomicLong that counts all arrivals. Don't ship it: it burns CPU while it waits.
 import java.util.concurrent.atomic.AtomicLong;
 
 final class Barrier {

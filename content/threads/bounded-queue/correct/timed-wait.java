@@ -1,4 +1,4 @@
-// Looks again every 10 ms, even if nobody calls notify.
+// Checks again every 10 ms, without notify. Don't ship it: polling adds delay and wastes CPU.
 import java.util.ArrayDeque;
 import java.util.Queue;
 

@@ -11,10 +11,11 @@ final class Deadline {
         try (var executor = Executors.newVirtualThreadPerTaskExecutor()) {
             Future<T> future = executor.submit(task);
             try {
-                return Optional.of(future.get(millis, TimeUnit.MILLISECONDS));
+                return Optional.ofNullable(future.get(millis, TimeUnit.MILLISECONDS));
             } catch (TimeoutException e) {
-                future.cancel(true);
                 return Optional.empty();
+            } finally {
+                future.cancel(true);
             }
         }
     }

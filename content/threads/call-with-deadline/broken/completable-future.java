@@ -17,10 +17,11 @@ final class Deadline {
                     }
                 });
         try {
-            return Optional.of(future.get(millis, TimeUnit.MILLISECONDS));
+            return Optional.ofNullable(future.get(millis, TimeUnit.MILLISECONDS));
         } catch (TimeoutException e) {
-            future.cancel(true);
             return Optional.empty();
+        } finally {
+            future.cancel(true);
         }
     }
 }

@@ -10,7 +10,7 @@ final class Deadline {
         var future = new FutureTask<>(task);
         Thread.startVirtualThread(future);
         try {
-            return Optional.of(future.get(millis, TimeUnit.MILLISECONDS));
+            return Optional.ofNullable(future.get(millis, TimeUnit.MILLISECONDS));
         } catch (TimeoutException e) {
             return Optional.empty();
         }

@@ -27,7 +27,7 @@ final class Deadline {
     <T> Optional<T> call(Callable<T> task, long millis) throws Exception {
         Future<T> future = executor.submit(task);
         try {
-            return Optional.of(future.get(millis, TimeUnit.MILLISECONDS));
+            return Optional.ofNullable(future.get(millis, TimeUnit.MILLISECONDS));
         } catch (TimeoutException e) {
             future.cancel(true);
             return Optional.empty();

@@ -11,7 +11,7 @@ final class Deadline {
         try (var executor = Executors.newVirtualThreadPerTaskExecutor()) {
             Future<T> future = executor.submit(task);
             try {
-                return Optional.of(future.get(millis, TimeUnit.MILLISECONDS));
+                return Optional.ofNullable(future.get(millis, TimeUnit.MILLISECONDS));
             } catch (TimeoutException e) {
                 return Optional.empty();
             }

@@ -8,11 +8,11 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 final class Deadline {
-    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
     <T> Optional<T> call(Callable<T> task, long millis) throws Exception {
         Future<T> future =
                 threads.invokeAll(List.of(task), millis, TimeUnit.MILLISECONDS).getFirst();
-        return future.isCancelled() ? Optional.empty() : Optional.of(future.get());
+        return future.isCancelled() ? Optional.empty() : Optional.ofNullable(future.get());
     }
 }

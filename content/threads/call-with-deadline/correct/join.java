@@ -2,24 +2,31 @@
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
 
 final class Deadline {
     <T> Optional<T> call(Callable<T> task, long millis) throws Exception {
         var result = new AtomicReference<T>();
+        var failure = new AtomicReference<Throwable>();
         Thread thread =
-                new Thread(() -> {
+                Thread.startVirtualThread(() -> {
                     try {
                         result.set(task.call());
-                    } catch (Exception e) {
-                        System.err.println("The task failed: " + e);
+                    } catch (Throwable e) {
+                        failure.set(e);
                     }
                 });
-        thread.start();
-        if (thread.join(Duration.ofMillis(millis))) {
-            return Optional.ofNullable(result.get());
+        try {
+            if (!thread.join(Duration.ofMillis(millis))) {
+                return Optional.empty();
+            }
+        } finally {
+            thread.interrupt();
         }
-        thread.interrupt();
-        return Optional.empty();
+        if (failure.get() != null) {
+            throw new ExecutionException(failure.get());
+        }
+        return Optional.ofNullable(result.get());
     }
 }

@@ -9,10 +9,11 @@ final class Deadline {
         var future = new FutureTask<>(task);
         Thread.startVirtualThread(future);
         try {
-            return Optional.of(future.get(millis, TimeUnit.MILLISECONDS));
+            return Optional.ofNullable(future.get(millis, TimeUnit.MILLISECONDS));
         } catch (TimeoutException e) {
-            future.cancel(true);
             return Optional.empty();
+        } finally {
+            future.cancel(true); // also if the caller is interrupted
         }
     }
 }

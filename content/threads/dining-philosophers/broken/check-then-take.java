@@ -17,11 +17,14 @@ final class DiningTable {
             taken[philosopher] = true;
             taken[next] = true;
         }
-        eat.run();
-        synchronized (this) {
-            taken[philosopher] = false;
-            taken[next] = false;
-            notifyAll();
+        try {
+            eat.run();
+        } finally {
+            synchronized (this) {
+                taken[philosopher] = false;
+                taken[next] = false;
+                notifyAll();
+            }
         }
     }
 }

@@ -18,8 +18,11 @@ final class DiningTable {
             left.acquire();
             right.acquire();
         }
-        eat.run();
-        left.release();
-        right.release();
+        try {
+            eat.run();
+        } finally {
+            left.release();
+            right.release();
+        }
     }
 }

@@ -1,4 +1,4 @@
-// Takes both forks at once, or waits.
+// Takes both forks at once, or waits. Don't ship it: two neighbors can starve a philosopher.
 final class DiningTable {
     private final boolean[] taken;
 

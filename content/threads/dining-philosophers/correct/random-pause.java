@@ -1,4 +1,4 @@
-// Puts the first fork back if the second one doesn't come soon, and pauses for a random time.
+// Puts the first fork back and retries after a random pause. Don't ship it: it can starve.
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;

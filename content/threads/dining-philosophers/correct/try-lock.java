@@ -1,4 +1,4 @@
-// Puts the first fork back if the second one is taken, and tries again.
+// Puts the first fork back if the second is taken. Don't ship it: it burns CPU while it waits.
 import java.util.concurrent.locks.ReentrantLock;
 
 final class DiningTable {

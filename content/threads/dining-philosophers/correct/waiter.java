@@ -17,11 +17,20 @@ final class DiningTable {
         Semaphore left = forks[philosopher];
         Semaphore right = forks[(philosopher + 1) % forks.length];
         waiter.acquire();
-        left.acquire();
-        right.acquire();
-        eat.run();
-        right.release();
-        left.release();
-        waiter.release();
+        try {
+            left.acquire();
+            try {
+                right.acquire();
+                try {
+                    eat.run();
+                } finally {
+                    right.release();
+                }
+            } finally {
+                left.release();
+            }
+        } finally {
+            waiter.release();
+        }
     }
 }

@@ -1,4 +1,4 @@
-// Each thread goes through all numbers, and waits until the others have counted theirs.
+// Each thread spins until its next number comes up. Don't ship it: it burns CPU while it waits.
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntConsumer;
 

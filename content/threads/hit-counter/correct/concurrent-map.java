@@ -1,4 +1,4 @@
-// A concurrent map adds up without a lock of ours.
+// A concurrent map does the adding. Don't ship it: one number doesn't need a map.
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 

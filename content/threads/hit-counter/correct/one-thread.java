@@ -1,4 +1,4 @@
-// Only one thread ever touches the number. The others send it tasks.
+// One thread owns the number, and the others send it tasks. Don't ship it: that thread leaks.
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 

@@ -1,4 +1,4 @@
-// Copies the whole map for every call, and tries again if somebody else was faster.
+// Replaces the map with compareAndSet. Don't ship it: every use copies the whole map.
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;

@@ -1,4 +1,4 @@
-// Counts the words in an AtomicInteger, and looks at it until it's even or odd.
+// Spins until an AtomicInteger is even or odd. Don't ship it: it burns CPU while it waits.
 import java.util.concurrent.atomic.AtomicInteger;
 
 final class PingPong {

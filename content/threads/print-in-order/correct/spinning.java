@@ -1,4 +1,4 @@
-// Keeps looking at a volatile field. It wastes CPU time, but it's right.
+// Spins on a volatile field. Don't ship it: it burns CPU while it waits.
 final class Steps {
     private volatile int printed;
 

@@ -1,4 +1,4 @@
-// One number: how many threads read, or -1 while one writes.
+// One number counts readers, or is -1 for a writer. Don't ship it: it burns CPU while it waits.
 import java.util.concurrent.atomic.AtomicInteger;
 
 final class SharedLock {

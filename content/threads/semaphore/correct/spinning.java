@@ -1,4 +1,4 @@
-// Tries again and again with compareAndSet. It wastes CPU time, but it's right.
+// Retries compareAndSet until it gets a permit. Don't ship it: it burns CPU while it waits.
 import java.util.concurrent.atomic.AtomicInteger;
 
 final class Permits {

@@ -1,4 +1,4 @@
-// A blocking queue holds the permits.
+// A blocking queue holds the permits. Don't ship it: every permit takes up memory.
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 

@@ -1,4 +1,4 @@
-// Replaces an immutable list, and tries again if another thread was faster.
+// Replaces the list with compareAndSet. Don't ship it: every call copies the whole list.
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;

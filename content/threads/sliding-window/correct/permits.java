@@ -1,4 +1,4 @@
-// A semaphore has a permit for each call. Calls that leave the window give theirs back.
+// A semaphore has a permit for each call. Don't ship it: the lock and a plain queue are enough.
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
 import java.util.function.LongSupplier;

@@ -23,7 +23,11 @@ final class TokenBucket {
             long refill = clock.getAsLong() / refillMillis;
             tokens = Math.min(capacity, tokens + refill - lastRefill);
             lastRefill = refill;
-            return tokens > 0 && tokens-- > 0;
+            if (tokens == 0) {
+                return false;
+            }
+            tokens--;
+            return true;
         } finally {
             lock.unlock();
         }

@@ -1,4 +1,4 @@
-// Other threads can add to a ConcurrentLinkedQueue while one goes through it.
+// A ConcurrentLinkedQueue. Don't ship it: publish may never end if subscribers keep adding more.
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;

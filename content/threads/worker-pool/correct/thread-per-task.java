@@ -1,4 +1,4 @@
-// Every task gets a virtual thread, and a semaphore lets only a few of them run.
+// A virtual thread per task, and a semaphore. Don't ship it: a Phaser holds at most 65,535 parties.
 import java.util.concurrent.Phaser;
 import java.util.concurrent.Semaphore;
 

@@ -1,4 +1,4 @@
-// A volatile number says how far they are. Only the thread whose turn it is writes it.
+// Spins on a volatile counter. Don't ship it: it burns CPU while it waits.
 import java.util.function.IntConsumer;
 
 final class ZeroEvenOdd {

@@ -1,4 +1,4 @@
-// A goroutine collects all that arrive, and answers them together.
+// A goroutine collects all arrivals and releases them. Don't ship it: that goroutine leaks.
 package kata
 
 type Barrier struct {

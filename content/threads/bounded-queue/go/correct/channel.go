@@ -1,4 +1,4 @@
-// A buffered channel is a bounded queue already.
+// A buffered channel is what you'd use at work. Don't submit it: the task is to build your own.
 package kata
 
 type BoundedQueue struct {

@@ -1,4 +1,4 @@
-// A goroutine takes two hydrogen atoms and one oxygen atom, and calls their functions.
+// A goroutine collects three atoms and bonds them. Don't ship it: that goroutine leaks.
 package kata
 
 type atom struct {

@@ -24,6 +24,9 @@ func (d *Deadline) Call(task func(context.Context) string, timeout time.Duration
 	ctx, result := start(task, timeout)
 	select {
 	case value := <-result:
+		if ctx.Err() != nil {
+			return "", false
+		}
 		return value, true
 	case <-ctx.Done():
 		return "", false

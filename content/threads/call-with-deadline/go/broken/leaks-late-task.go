@@ -19,6 +19,9 @@ func (d *Deadline) Call(task func(context.Context) string, timeout time.Duration
 	go func() { result <- task(ctx) }()
 	select {
 	case value := <-result:
+		if ctx.Err() != nil {
+			return "", false
+		}
 		return value, true
 	case <-ctx.Done():
 		return "", false

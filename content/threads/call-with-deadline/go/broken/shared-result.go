@@ -20,6 +20,9 @@ func (d *Deadline) Call(task func(context.Context) string, timeout time.Duration
 	go func() { d.result <- task(ctx) }()
 	select {
 	case value := <-d.result:
+		if ctx.Err() != nil {
+			return "", false
+		}
 		return value, true
 	case <-ctx.Done():
 		return "", false

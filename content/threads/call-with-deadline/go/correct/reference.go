@@ -18,6 +18,9 @@ func (d *Deadline) Call(task func(context.Context) string, timeout time.Duration
 	go func() { result <- task(ctx) }()
 	select {
 	case value := <-result:
+		if ctx.Err() != nil { // both cases were ready, and the task may have been canceled
+			return "", false
+		}
 		return value, true
 	case <-ctx.Done():
 		return "", false

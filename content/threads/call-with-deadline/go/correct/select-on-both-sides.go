@@ -12,7 +12,7 @@ func NewDeadline() *Deadline {
 	return &Deadline{}
 }
 
-func (d *Deadline) Call(task func(context.Context) string, timeout time.Duration) (value string, ok bool) {
+func (d *Deadline) Call(task func(context.Context) string, timeout time.Duration) (string, bool) {
 	ctx, cancel := context.WithDeadline(context.Background(), time.Now().Add(timeout))
 	defer cancel()
 	result := make(chan string)
@@ -24,8 +24,12 @@ func (d *Deadline) Call(task func(context.Context) string, timeout time.Duration
 		}
 	}()
 	select {
-	case value, ok = <-result:
+	case value := <-result:
+		if ctx.Err() != nil {
+			return "", false
+		}
+		return value, true
 	case <-ctx.Done():
+		return "", false
 	}
-	return
 }

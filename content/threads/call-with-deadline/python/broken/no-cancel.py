@@ -6,6 +6,4 @@ class Deadline:
     async def call(self, task, millis: int):
         running = asyncio.create_task(task())
         await asyncio.wait([running], timeout=millis / 1000)
-        if running.done():
-            return running.result()
-        return None
+        return running.result() if running.done() else None

@@ -12,6 +12,8 @@ class Deadline:
 
         self.result = None
         running = asyncio.create_task(run())
-        await asyncio.wait([running], timeout=millis / 1000)
-        running.cancel()
-        return self.result
+        try:
+            await asyncio.wait([running], timeout=millis / 1000)
+            return self.result
+        finally:
+            running.cancel()

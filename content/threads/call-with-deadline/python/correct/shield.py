@@ -8,5 +8,6 @@ class Deadline:
         try:
             return await asyncio.wait_for(asyncio.shield(running), millis / 1000)
         except asyncio.TimeoutError:
-            running.cancel()
             return None
+        finally:
+            running.cancel()

@@ -8,6 +8,9 @@ class Deadline:
         running = asyncio.ensure_future(task())
         running.add_done_callback(lambda _: over.set())
         timer = asyncio.get_running_loop().call_later(millis / 1000, over.set)
-        await over.wait()
-        timer.cancel()
-        return None if running.cancel() else running.result()
+        try:
+            await over.wait()
+            return running.result() if running.done() else None
+        finally:
+            timer.cancel()
+            running.cancel()

@@ -1,4 +1,4 @@
-// Takes both forks together, and waits on a condition while one of them is missing.
+// Takes both forks at once, or waits. Don't ship it: two neighbors can starve a philosopher.
 package kata
 
 import "sync"

@@ -21,8 +21,8 @@ func (t *DiningTable) Dine(philosopher int, eat func()) {
 		left, right = right, left
 	}
 	<-left
+	defer func() { left <- struct{}{} }()
 	<-right
+	defer func() { right <- struct{}{} }()
 	eat()
-	left <- struct{}{}
-	right <- struct{}{}
 }

@@ -1,4 +1,4 @@
-// A waiter lets all but one philosopher sit down, so somebody always gets both forks.
+// A waiter at small tables, and lock ordering at large ones. Don't ship it: ordering is enough.
 package kata
 
 import "sync"

@@ -1,4 +1,4 @@
-# Takes both forks at once, or waits for a neighbor to put them back.
+# Takes both forks at once, or waits. Don't ship it: two neighbors can starve a philosopher.
 from threading import Condition
 
 

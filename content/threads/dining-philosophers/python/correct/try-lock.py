@@ -1,4 +1,4 @@
-# Puts the left fork back if the right one is taken, and tries again.
+# Puts the left fork back if the right one is taken. Don't ship it: it burns CPU while it waits.
 from threading import Lock
 
 

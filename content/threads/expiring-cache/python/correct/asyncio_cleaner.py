@@ -1,4 +1,4 @@
-# For asyncio. A task of its own removes the value, and checks that it's still the same one.
+# For asyncio. A background task removes the value. Don't ship it: get could just remove it.
 import asyncio
 
 

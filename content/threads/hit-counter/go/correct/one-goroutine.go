@@ -1,4 +1,4 @@
-// Only one goroutine ever touches the number. The others send it requests.
+// One goroutine owns the number and serves requests. Don't ship it: that goroutine leaks.
 package kata
 
 type HitCounter struct {

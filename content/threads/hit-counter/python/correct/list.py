@@ -1,4 +1,4 @@
-# list.append is atomic, so it needs no lock.
+# list.append is atomic, so it needs no lock. Don't ship it: the list grows with every hit.
 class HitCounter:
     def __init__(self):
         self._hits = []

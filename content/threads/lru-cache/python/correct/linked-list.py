@@ -29,14 +29,14 @@ class LruCache:
 
     def put(self, key, value):
         with self._lock:
-            if self.get(key) is None and len(self._nodes) == self._capacity:
+            if key in self._nodes:
+                self._unlink(self._nodes[key])
+            self._nodes[key] = Node(key, value)
+            self._append(self._nodes[key])
+            if len(self._nodes) > self._capacity:
                 oldest = self._ends.after
                 self._unlink(oldest)
                 del self._nodes[oldest.key]
-            if key not in self._nodes:
-                self._nodes[key] = Node(key, value)
-                self._append(self._nodes[key])
-            self._nodes[key].value = value
 
     def _unlink(self, node):
         node.before.after, node.after.before = node.after, node.before

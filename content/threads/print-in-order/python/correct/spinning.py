@@ -1,4 +1,4 @@
-# Looks again and again. It works, but keeps a processor busy.
+# Spins on an attribute. Don't ship it: it burns CPU while it waits.
 class Steps:
     def __init__(self):
         self.printed = 0

@@ -1,4 +1,4 @@
-// What you would use at work.
+// sync.RWMutex is what you'd use at work. Don't submit it: the task is to build your own.
 package kata
 
 import "sync"

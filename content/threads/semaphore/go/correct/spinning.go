@@ -1,4 +1,4 @@
-// Tries again until it gets a permit.
+// Retries until it gets a permit. Don't ship it: it burns CPU while it waits.
 package kata
 
 import (

@@ -22,4 +22,4 @@ class Permits:
     async def release(self) -> None:
         async with self.changed:
             self.available += 1
-            self.changed.notify()
+            self.changed.notify_all()

@@ -1,4 +1,4 @@
-# A queue holds a token for each permit.
+# A queue holds a token for each permit. Don't ship it: every permit takes up memory.
 from queue import Empty, SimpleQueue
 
 

@@ -7,9 +7,11 @@ class SingleFlight:
         self.loads = {}
 
     async def get(self, key, load):
-        if key in self.loads:
-            return await self.loads[key]
-        self.loads[key] = asyncio.ensure_future(load())
-        value = await self.loads[key]
+        if key not in self.loads:
+            self.loads[key] = asyncio.ensure_future(self._load(key, load))
+        return await asyncio.shield(self.loads[key])
+
+    async def _load(self, key, load):
+        value = await load()
         del self.loads[key]
         return value

@@ -12,7 +12,7 @@ class SingleFlight:
             future = mine = self.loads[key] = Future()
             try:
                 mine.set_result(load())
-            except Exception as error:
+            except BaseException as error:
                 mine.set_exception(error)
             self.loads.pop(key, None)
         return future.result()

@@ -12,7 +12,7 @@ class SingleFlight:
         if future is mine:
             try:
                 mine.set_result(load())
-            except Exception as error:
+            except BaseException as error:
                 mine.set_exception(error)
             del self.loads[key]
         return future.result()

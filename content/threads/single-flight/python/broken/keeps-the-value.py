@@ -12,6 +12,6 @@ class SingleFlight:
         if future is mine:
             try:
                 mine.set_result(load())
-            except Exception as error:
+            except BaseException as error:
                 mine.set_exception(error)
         return future.result()

@@ -13,6 +13,6 @@ class SingleFlight:
             try:
                 mine.set_result(load())
                 del self.loads[key]
-            except Exception as error:
+            except BaseException as error:
                 mine.set_exception(error)
         return future.result()

@@ -1,4 +1,4 @@
-# For asyncio. The first task loads, and tells the others through a future.
+# For asyncio. The first task loads for all. Don't ship it: canceling it leaves the others stuck.
 import asyncio
 
 

@@ -7,10 +7,12 @@ class SingleFlight:
         self.loads = {}
 
     async def get(self, key, load):
-        if key in self.loads:
-            return await self.loads[key]
-        self.loads[key] = asyncio.ensure_future(load())
+        if key not in self.loads:
+            self.loads[key] = asyncio.ensure_future(self._load(key, load))
+        return await asyncio.shield(self.loads[key])  # canceling one caller doesn't cancel the load
+
+    async def _load(self, key, load):
         try:
-            return await self.loads[key]
+            return await load()
         finally:
             del self.loads[key]

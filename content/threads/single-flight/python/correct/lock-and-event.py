@@ -23,7 +23,7 @@ class SingleFlight:
         if is_first:
             try:
                 current.value = load()
-            except Exception as error:
+            except BaseException as error:
                 current.error = error
             with self.lock:
                 del self.loads[key]

@@ -11,7 +11,7 @@ class SingleFlight:
         if future is mine:
             try:
                 value = load()
-            except Exception as error:
+            except BaseException as error:
                 del self.loads[key]
                 mine.set_exception(error)
             else:

@@ -1,4 +1,4 @@
-// Replaces the list of calls at once, and tries again if another goroutine was faster.
+// Replaces the list with CompareAndSwap. Don't ship it: every call copies the whole list.
 package kata
 
 import "sync/atomic"

@@ -1,4 +1,4 @@
-// A channel with one place is the lock.
+// A channel is the lock. Don't ship it: after a long pause, it adds tokens one at a time.
 package kata
 
 type TokenBucket struct {

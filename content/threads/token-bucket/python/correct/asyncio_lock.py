@@ -1,4 +1,4 @@
-# For asyncio. It awaits something between the check and the change, so it needs a lock.
+# For asyncio. An await between check and change needs a lock. Don't ship it: _log is a stub.
 import asyncio
 
 

@@ -1,4 +1,4 @@
-// A sync.Map, whose keys come from an atomic counter.
+// A sync.Map with numbered keys. Don't ship it: a new subscriber may get an older message.
 package kata
 
 import (

@@ -1,7 +1,10 @@
 // Adds to the wait group in the goroutine, so Close may not know of it yet.
 package kata
 
-import "sync"
+import (
+	"log"
+	"sync"
+)
 
 type WorkerPool struct {
 	places chan struct{}
@@ -18,7 +21,9 @@ func (p *WorkerPool) Submit(task func()) {
 		defer p.tasks.Done()
 		p.places <- struct{}{}
 		defer func() {
-			_ = recover()
+			if reason := recover(); reason != nil {
+				log.Println("A task failed:", reason)
+			}
 			<-p.places
 		}()
 		task()

@@ -1,6 +1,8 @@
 // Close returns while workers still run their last tasks.
 package kata
 
+import "log"
+
 type WorkerPool struct {
 	tasks chan func()
 }
@@ -18,7 +20,11 @@ func NewWorkerPool(workers int) *WorkerPool {
 }
 
 func run(task func()) {
-	defer func() { _ = recover() }()
+	defer func() {
+		if reason := recover(); reason != nil {
+			log.Println("A task failed:", reason)
+		}
+	}()
 	task()
 }
 

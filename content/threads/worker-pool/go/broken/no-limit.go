@@ -1,7 +1,10 @@
 // Every task gets a goroutine at once, however many workers there should be.
 package kata
 
-import "sync"
+import (
+	"log"
+	"sync"
+)
 
 type WorkerPool struct {
 	tasks sync.WaitGroup
@@ -15,7 +18,11 @@ func (p *WorkerPool) Submit(task func()) {
 	p.tasks.Add(1)
 	go func() {
 		defer p.tasks.Done()
-		defer func() { _ = recover() }()
+		defer func() {
+			if reason := recover(); reason != nil {
+				log.Println("A task failed:", reason)
+			}
+		}()
 		task()
 	}()
 }

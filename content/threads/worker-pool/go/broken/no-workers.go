@@ -1,6 +1,8 @@
 // Submit runs the task itself, so it returns only when the task has ended.
 package kata
 
+import "log"
+
 type WorkerPool struct {
 	slots chan struct{}
 }
@@ -12,7 +14,9 @@ func NewWorkerPool(workers int) *WorkerPool {
 func (p *WorkerPool) Submit(task func()) {
 	p.slots <- struct{}{}
 	defer func() {
-		recover()
+		if reason := recover(); reason != nil {
+			log.Println("A task failed:", reason)
+		}
 		<-p.slots
 	}()
 	task()

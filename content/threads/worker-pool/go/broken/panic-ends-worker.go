@@ -1,7 +1,10 @@
 // Recovers in the worker instead of around the task, so a panic ends the worker.
 package kata
 
-import "sync"
+import (
+	"log"
+	"sync"
+)
 
 type WorkerPool struct {
 	tasks   chan func()
@@ -14,7 +17,11 @@ func NewWorkerPool(workers int) *WorkerPool {
 	for i := 0; i < workers; i++ {
 		go func() {
 			defer p.workers.Done()
-			defer func() { _ = recover() }()
+			defer func() {
+				if reason := recover(); reason != nil {
+					log.Println("A task failed:", reason)
+				}
+			}()
 			for task := range p.tasks {
 				task()
 			}

@@ -1,7 +1,10 @@
 // Runs tasks while it holds the lock, so only one runs at a time.
 package kata
 
-import "sync"
+import (
+	"log"
+	"sync"
+)
 
 type WorkerPool struct {
 	mu    sync.Mutex
@@ -18,7 +21,11 @@ func (p *WorkerPool) Submit(task func()) {
 		defer p.tasks.Done()
 		p.mu.Lock()
 		defer p.mu.Unlock()
-		defer func() { _ = recover() }()
+		defer func() {
+			if reason := recover(); reason != nil {
+				log.Println("A task failed:", reason)
+			}
+		}()
 		task()
 	}()
 }

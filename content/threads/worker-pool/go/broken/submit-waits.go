@@ -1,7 +1,10 @@
 // The channel has no room, so Submit waits until a worker is free.
 package kata
 
-import "sync"
+import (
+	"log"
+	"sync"
+)
 
 type WorkerPool struct {
 	tasks chan func()
@@ -16,7 +19,11 @@ func NewWorkerPool(workers int) *WorkerPool {
 			defer p.all.Done()
 			for task := range p.tasks {
 				func() {
-					defer func() { recover() }()
+					defer func() {
+						if reason := recover(); reason != nil {
+							log.Println("A task failed:", reason)
+						}
+					}()
 					task()
 				}()
 			}

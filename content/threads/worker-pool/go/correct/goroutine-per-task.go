@@ -1,7 +1,10 @@
 // A goroutine for each task. A channel with a place for each worker limits how many run.
 package kata
 
-import "sync"
+import (
+	"log"
+	"sync"
+)
 
 type WorkerPool struct {
 	places chan struct{}
@@ -18,7 +21,9 @@ func (p *WorkerPool) Submit(task func()) {
 		defer p.tasks.Done()
 		p.places <- struct{}{}
 		defer func() {
-			_ = recover()
+			if reason := recover(); reason != nil {
+				log.Println("A task failed:", reason)
+			}
 			<-p.places
 		}()
 		task()

@@ -1,6 +1,9 @@
 package kata
 
-import "sync"
+import (
+	"log"
+	"sync"
+)
 
 type WorkerPool struct {
 	mu      sync.Mutex
@@ -50,7 +53,11 @@ func (p *WorkerPool) next() func() {
 
 // run calls the task. If it panics, the worker goes on.
 func run(task func()) {
-	defer func() { _ = recover() }()
+	defer func() {
+		if reason := recover(); reason != nil {
+			log.Println("A task failed:", reason)
+		}
+	}()
 	task()
 }
 

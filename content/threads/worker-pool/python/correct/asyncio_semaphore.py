@@ -1,4 +1,4 @@
-# For asyncio. All tasks start at once, but a semaphore lets only some of them run.
+# For asyncio. A semaphore limits the tasks. Don't ship it: it keeps them all and hides errors.
 import asyncio
 
 

@@ -1,4 +1,4 @@
-# Each task has a thread of its own. A semaphore lets only some of them run.
+# A thread per task, and a semaphore. Don't ship it: a long backlog runs out of threads.
 from threading import Semaphore, Thread
 
 

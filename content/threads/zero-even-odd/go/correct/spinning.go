@@ -1,4 +1,4 @@
-// Looks at an atomic counter until it's time.
+// Spins on an atomic counter. Don't ship it: it burns CPU while it waits.
 package kata
 
 import (

@@ -38,6 +38,7 @@ final class ReviewProgramFilter {
     private static final Pattern LOOP = Pattern.compile("^\\s*(for|while|do)\\b");
     private static final Pattern LOOP_OR_COMPREHENSION = Pattern.compile("\\bfor\\b|^\\s*(while|do)\\b");
     private static final Pattern TELLING = Pattern.compile("(?i)wrong|naive|brute|\\bbug");
+    private static final Pattern CAVEAT = Pattern.compile("Don't (ship|submit) it:");
 
     /// Topics whose solutions can't be reviewed without a theorem that the statement doesn't give, or a game tree
     /// on paper.
@@ -49,6 +50,12 @@ final class ReviewProgramFilter {
     /// review.
     static boolean suits(Kata kata) {
         return !kata.name().startsWith("Find the ");
+    }
+
+    /// Excludes a correct version whose first comment warns against it, such as one that spins. It passes the tests,
+    /// but a reviewer would be right to send it back.
+    static boolean isFitToMerge(Kata.Version version) {
+        return !CAVEAT.matcher(version.about()).find();
     }
 
     /// The solutions that pass the static criteria. The correct ones are the reference solutions, which have the

@@ -79,7 +79,9 @@ record ReviewProgramPool(List<ProgramUnderReview> programs) {
                 continue;
             }
             for (Kata kata : original.inEachLanguage()) {
-                kata.correct().forEach(it -> version(kata, it, Flaw.NONE).ifPresent(all::add));
+                kata.correct().stream()
+                        .filter(ReviewProgramFilter::isFitToMerge)
+                        .forEach(it -> version(kata, it, Flaw.NONE).ifPresent(all::add));
                 kata.broken().forEach(it -> version(kata, it, Flaw.WRONG).ifPresent(all::add));
             }
         }

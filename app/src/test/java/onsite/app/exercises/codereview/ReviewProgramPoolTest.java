@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import onsite.catalog.ProblemCatalog;
@@ -86,6 +87,16 @@ class ReviewProgramPoolTest {
                         it -> requireNonNull(katas.get(it.exercise().slug())).statement())
                 .isNotEmpty()
                 .noneMatch(text -> text.contains("fix it"));
+    }
+
+    @Test
+    void noKataVersionThatSpinsIsOfferedAsRight() {
+        var katas = KataCatalog.read(CONTENT).katas();
+        assertThat(ReviewProgramPool.ofKatas(katas.values()).programs())
+                .filteredOn(it -> it.flaw() == Flaw.NONE)
+                .extracting(ProgramUnderReview::source)
+                .isNotEmpty()
+                .noneMatch(Pattern.compile("onSpinWait|Thread\\.yield|Gosched").asPredicate());
     }
 
     @ParameterizedTest
