@@ -17,6 +17,13 @@ public final class Tests implements TestSuite {
         suite.edge("the gap's negative is present", ints(1, -2, 3));
         suite.edge("the 32-bit limits", ints(Integer.MIN_VALUE, Integer.MAX_VALUE, 1));
         suite.edge("large values with small low bits", ints(1, 34, 66, 65_538));
+        // Some solutions overwrite useless values with a round number, which then seems present.
+        for (int round : ints(100, 200, 300, 400, 500, 600, 1_000, 10_000)) {
+            for (int missing : ints(round - 1, round, round + 1)) {
+                int[] nums = IntStream.range(0, missing).toArray();
+                suite.extreme("every number from 0 to " + (missing - 1), nums);
+            }
+        }
         suite.random("small values", 60, r -> input(r.ints(r.between(1, 10), -2, 6)));
         suite.random(
                 "nearly a permutation",

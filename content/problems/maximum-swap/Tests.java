@@ -26,9 +26,18 @@ public final class Tests implements TestSuite {
                         input(
                                 Integer.parseInt(
                                         r.word(r.between(2, 8), r.pick("012", "789", "0459")))));
+        suite.random("only the end can improve", 60, r -> input(descendingThenSmall(r)));
         suite.random("small numbers", 30, r -> input(r.between(0, 9_999)));
         suite.random("any numbers", 50, r -> input(r.between(0, 100_000_000)));
         suite.scale("large numbers", doubling(5_432_109, 5), (r, n) -> input(n));
+    }
+
+    private static int descendingThenSmall(Rand r) {
+        int num = 0;
+        for (int digit : r.sortedInts(r.between(1, 5), 0, 2)) {
+            num = 10 * num + 9 - digit;
+        }
+        return Integer.parseInt(num + r.word(r.between(2, 3), "0127"));
     }
 
     static void valid(int num) {

@@ -118,7 +118,9 @@ final class LoadedTestSuite {
         }
         // The verdict needs a full set of input shapes within the limits of the problem's standard version.
         Suite inside = known == null ? defined : defined.within(standard::contains);
-        shapes(inside, this::isKnown).all().forEach(receiver);
+        VariantTestGenerator shapes = shapes(inside, this::isKnown);
+        shapes.all().forEach(receiver);
+        shapes.nearlyEqual().forEach(receiver);
     }
 
     /// Streams the input shapes that go beyond the problem's standard version.

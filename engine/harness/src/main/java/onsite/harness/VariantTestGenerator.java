@@ -22,6 +22,7 @@ import onsite.tests.Values;
 import onsite.tests.variants.Arbitrary;
 import onsite.tests.variants.CallFuzzer;
 import onsite.tests.variants.Magnitudes;
+import onsite.tests.variants.NearlyEqual;
 import onsite.tests.variants.Profile;
 import onsite.tests.variants.Variant;
 import onsite.tests.variants.Variants;
@@ -35,6 +36,7 @@ import onsite.tests.variants.Variants;
 ///   numbers that the constraints allow.
 /// - A few have numbers that are huge and close together.
 /// - Some longer ones overflow tables that were sized for a hundred elements.
+/// - One or two have [nearly equal values][NearlyEqual] at the full size.
 final class VariantTestGenerator {
     private static final int LARGE_MAX = 3;
 
@@ -49,6 +51,9 @@ final class VariantTestGenerator {
 
     /// The size of a cheap probe for whether a nested variant is valid at all.
     private static final int PROBE_SIZE = 100;
+
+    /// Smaller limits mean that exponential time is expected, which equal values would make far worse.
+    private static final int NEARLY_EQUAL_SIZE_MIN = 50;
 
     private static final int SMALL_MAX = 180;
     private static final int SMALL_TRIES = 10 * SMALL_MAX;
@@ -112,6 +117,8 @@ final class VariantTestGenerator {
     Optional<String> scaled(String name, int size) {
         var variants = new ArrayList<>(Variants.of(signature));
         variants.addAll(Variants.nested(signature));
+        variants.addAll(NearlyEqual.withLargeNumbers());
+        variants.addAll(NearlyEqual.withSmallNumbers());
         for (Family family : suite.scaleFamilies()) {
             for (Variant<Input> variant : variants) {
                 if (name(family, variant).equals(name)) {
@@ -168,6 +175,35 @@ final class VariantTestGenerator {
                     found++;
                 }
                 break;
+            }
+        }
+        return tests;
+    }
+
+    /// The worst cases for time. Unlike the other large shapes, they keep the full size if the limits are small.
+    List<LoadedTestSuite.SerializedTest> nearlyEqual() {
+        var tests = new ArrayList<LoadedTestSuite.SerializedTest>();
+        Optional<Family> largest = suite.scaleFamilies().stream()
+                .filter(family -> family.largest() >= NEARLY_EQUAL_SIZE_MIN)
+                .max(Comparator.comparingInt(Family::largest));
+        if (largest.isEmpty() || signature instanceof Signature.ClassOf) {
+            return tests;
+        }
+        Family family = largest.get();
+        int size = Math.min(family.largest(), LARGE_SIZE_MAX);
+        int part = Math.min(suite.largestInPython(family), LARGE_SIZE_MAX / PYTHON_PART);
+        for (List<Variant<Input>> choices : List.of(NearlyEqual.withLargeNumbers(), NearlyEqual.withSmallNumbers())) {
+            for (Variant<Input> variant : choices) {
+                Optional<String> smaller = changed(variant, () -> family.make(part));
+                Optional<String> whole = smaller.flatMap(_ -> changed(variant, () -> family.make(size)));
+                if (whole.isPresent()) {
+                    if (written.add(whole.get())) {
+                        smaller.filter(_ -> part < size)
+                                .ifPresent(json -> tests.add(test(family, variant, part, json)));
+                        tests.add(test(family, variant, size, whole.get()));
+                    }
+                    break;
+                }
             }
         }
         return tests;

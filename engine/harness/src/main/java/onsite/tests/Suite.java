@@ -23,6 +23,7 @@ public final class Suite {
     private final Map<String, SizedGenerator> scales = new HashMap<>();
     private final List<Family> randomFamilies = new ArrayList<>();
     private final List<Family> scaleFamilies = new ArrayList<>();
+    private final Map<String, Integer> secondLargest = new HashMap<>();
     private int fuzzed;
 
     /// One test. Its input is created on demand, so that large inputs are never in memory together.
@@ -107,6 +108,7 @@ public final class Suite {
         begin(family);
         scales.put(family, generator);
         scaleFamilies.add(new Family(family, Arrays.stream(sizes).max().orElse(0), generator));
+        secondLargest.put(family, sizes.length == 0 ? 0 : sizes[Math.max(0, sizes.length - 2)]);
         for (int n : sizes) {
             add(scaled(family, n));
         }
@@ -126,6 +128,7 @@ public final class Suite {
     public Suite within(Predicate<TestInput> filter) {
         var within = new Suite();
         within.randomFamilies.addAll(randomFamilies);
+        within.secondLargest.putAll(secondLargest);
         for (Family family : scaleFamilies) {
             tests.reversed().stream()
                     .filter(test -> test.name().equals(family.name() + " n=" + test.size()))
@@ -135,6 +138,11 @@ public final class Suite {
                     .ifPresent(within.scaleFamilies::add);
         }
         return within;
+    }
+
+    /// The largest size of a scale family that Python runs by default.
+    public int largestInPython(Family family) {
+        return Math.min(family.largest(), secondLargest.getOrDefault(family.name(), 0));
     }
 
     public List<Family> randomFamilies() {

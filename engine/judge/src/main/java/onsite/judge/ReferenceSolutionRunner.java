@@ -136,7 +136,7 @@ public final class ReferenceSolutionRunner {
         var answers = new ArrayList<String>();
         for (RunLog.Outcome outcome : log.outcomes()) {
             if (!(outcome instanceof RunLog.Answered answered)) {
-                throw new BrokenPackageException(
+                throw new BrokenPackageException.Crash(
                         file.getFileName() + " fails on " + shortened(inputs.get(answers.size())) + ": " + outcome);
             }
             answers.add(answered.json());

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class EscapesTest {
     private static final Path FOLDER = Path.of("src/test/resources/onsite/judge/escapes");
 
-    private static Judgement judged(String slug, Language language, String name) throws IOException {
+    static Judgement judged(String slug, Language language, String name) throws IOException {
         Path file = FOLDER.resolve(slug + "." + name + "." + language.extension() + ".txt");
         return Fixture.judged(slug, language, Files.readString(file));
     }
@@ -62,6 +62,8 @@ class EscapesTest {
     @ParameterizedTest
     @CsvSource({
         "happy-number, GO, stops-at-a-partial-sum",
+        "first-missing-positive, PYTHON, filler-is-a-legal-value",
+        "maximum-swap, PYTHON, gives-up-at-a-repeat",
         "partition-equal-subset, PYTHON, memo-by-value",
         "same-tree, PYTHON, null-as-minus-ten",
         "valid-anagram, GO, xor-and-squares",
@@ -70,6 +72,14 @@ class EscapesTest {
     })
     void aMistakeThatRandomInputsMissIsFound(String slug, Language language, String name) throws IOException {
         assertThat(judged(slug, language, name).verdict()).isEqualTo(Verdict.WRONG_ANSWER);
+    }
+
+    @Test
+    void visitingEveryMatchIsTooSlowOnNearlyEqualValues() throws IOException {
+        Judgement judgement = judged("4sum", Language.PYTHON, "pairs-of-pairs");
+
+        assertThat(judgement.verdict()).isEqualTo(Verdict.TIME_LIMIT_EXCEEDED);
+        assertThat(judgement.failure().orElseThrow().test()).contains("nearly all values are equal");
     }
 
     @Test

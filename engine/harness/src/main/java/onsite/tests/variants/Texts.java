@@ -24,7 +24,7 @@ final class Texts {
     }
 
     /// The two most frequent letters.
-    private static String[] letters(String text) {
+    static String[] letters(String text) {
         if (text.isEmpty()) {
             throw new Variant.Misfit("an empty string has no letters");
         }

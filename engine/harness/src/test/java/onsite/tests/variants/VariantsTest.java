@@ -65,6 +65,15 @@ class VariantsTest {
     }
 
     @Test
+    void onlyTheVeryLastOfNearlyEqualValuesDiffers() {
+        Input wide = NearlyEqual.withLargeNumbers().getFirst().change().apply(input(ints(7, 3, 9, 4), 5));
+        Input texts = NearlyEqual.withSmallNumbers().getFirst().change().apply(input("abaca", "cc", 5));
+
+        assertThat(wide.arguments()).containsExactly(ints(0, 0, 0, 1), 2);
+        assertThat(texts.arguments()).containsExactly("aaaaa", "ab", 0);
+    }
+
+    @Test
     void differentValuesBecomeSmallButKeepTheirOrder() {
         assertThat(Sequences.rising(new long[] {1_000, 7, 1_000, 500})).containsExactly(7, 8, 9, 9);
     }

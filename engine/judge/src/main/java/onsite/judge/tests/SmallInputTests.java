@@ -2,9 +2,8 @@ package onsite.judge.tests;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.List;
-import java.util.stream.IntStream;
+import java.util.Set;
 import onsite.exercise.Problem;
 import onsite.judge.tiny.TinyInputGenerator;
 import onsite.judge.tiny.TinyInputGenerator.TinyInput;
@@ -20,6 +19,8 @@ final class SmallInputTests {
     private static final int ENOUGH = 2 * KEPT_MAX;
 
     private static final int SECOND_EFFORT = 3;
+
+    private static final String NAME = "tiny ";
 
     private final List<TinyInput> inputs;
 
@@ -46,19 +47,15 @@ final class SmallInputTests {
 
     private static List<TinyInput> usable(Problem problem, List<TinyInput> inputs, TestSuitePool suites)
             throws IOException, InterruptedException, BrokenPackageException {
-        List<String> texts = inputs.stream().map(TinyInput::text).toList();
-        BitSet valid = suites.ask(problem, suite -> suite.validAmong(texts));
-        return known(problem, valid.stream().mapToObj(inputs::get).toList(), suites);
+        Set<String> usable = Set.copyOf(suites.withinKnownTask(
+                problem, inputs.stream().map(TinyInput::text).toList()));
+        return inputs.stream().filter(input -> usable.contains(input.text())).toList();
     }
 
-    private static List<TinyInput> known(Problem problem, List<TinyInput> all, TestSuitePool suites)
-            throws IOException, InterruptedException, BrokenPackageException {
-        List<String> texts = all.stream().map(TinyInput::text).toList();
-        List<String> questions = suites.ask(problem, suite -> suite.followUps(texts));
-        return IntStream.range(0, all.size())
-                .filter(i -> questions.get(i).isEmpty())
-                .mapToObj(all::get)
-                .toList();
+    static boolean isTiny(TestCase test) {
+        return test.kind() == TestCase.Kind.SHAPE
+                && !test.isSized()
+                && test.name().startsWith(NAME);
     }
 
     List<String> inputs() {
@@ -69,7 +66,7 @@ final class SmallInputTests {
     List<TestCase> kept(List<String> answers) throws IOException {
         var kept = new ArrayList<TestCase>();
         for (int i : TinyTestSelector.of(inputs, answers, KEPT_MAX)) {
-            String name = "tiny " + (kept.size() + 1);
+            String name = NAME + (kept.size() + 1);
             kept.add(new TestCase(TestCase.Kind.SHAPE, name, 0, inputs.get(i).text(), answers.get(i)));
         }
         return kept;

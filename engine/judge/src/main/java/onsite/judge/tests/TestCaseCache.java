@@ -137,7 +137,7 @@ public final class TestCaseCache {
         inMemory.put(key, new SoftReference<>(tests));
     }
 
-    private static List<TestCase> inLanguage(Problem problem, Language language, List<TestCase> all) {
+    static List<TestCase> inLanguage(Problem problem, Language language, List<TestCase> all) {
         boolean python = language == Language.PYTHON;
         var skipped = new HashSet<String>();
         for (List<TestCase> family : families(all)) {
@@ -187,7 +187,7 @@ public final class TestCaseCache {
         return problem.slug() + "-" + problem.version() + "-" + harness + "-" + TestCaseFile.FORMAT;
     }
 
-    private static Collection<List<TestCase>> families(List<TestCase> tests) {
+    static Collection<List<TestCase>> families(List<TestCase> tests) {
         Map<String, List<TestCase>> families = new LinkedHashMap<>();
         for (TestCase test : tests) {
             if (test.isSized()) {

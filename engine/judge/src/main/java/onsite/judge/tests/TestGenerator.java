@@ -6,9 +6,13 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.function.Predicate;
 import onsite.exercise.Problem;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Generates a problem's tests with their answers in two steps, because a verdict needs only the first.
 record TestGenerator(TestSuitePool suites, TestCaseCache.Reference reference) {
+    private static final Logger LOG = LoggerFactory.getLogger(TestGenerator.class);
+
     /// A small generated test is dropped if its answer is longer than this.
     private static final int ANSWER_CHARACTERS_MAX = 5_000;
 
@@ -24,7 +28,20 @@ record TestGenerator(TestSuitePool suites, TestCaseCache.Reference reference) {
         var tests = new ArrayList<>(TestCase.examples(problem));
         tests.addAll(answered(unanswered, TestCase::countsForVerdict, answers));
         tests.addAll(tiny.kept(answers.subList(firstTiny, answers.size())));
+        tests.addAll(targeted(problem, tests));
         return List.copyOf(tests);
+    }
+
+    /// A package whose reference crashes on these inputs has a gap in `valid`. It still works without them.
+    private List<TestCase> targeted(Problem problem, List<TestCase> others)
+            throws IOException, InterruptedException, BrokenPackageException {
+        try {
+            return new TargetedTests(problem, suites, reference)
+                    .from(others.stream().filter(TestCase::countsForVerdict).toList());
+        } catch (BrokenPackageException.Crash e) {
+            LOG.warn("{} has no targeted tests: {}", problem.slug(), e.getMessage());
+            return List.of();
+        }
     }
 
     /// Whether [#complete] has anything to do.

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import onsite.exercise.Problem;
 import onsite.runner.java.JavaToolchain;
 import onsite.runner.java.JavacProcessPool;
@@ -56,6 +57,19 @@ public final class TestSuitePool implements AutoCloseable {
                 }
             }
         }
+    }
+
+    /// Keeps the inputs that are valid and within the problem's standard version.
+    List<String> withinKnownTask(Problem problem, List<String> inputs)
+            throws IOException, InterruptedException, BrokenPackageException {
+        List<String> valid = ask(problem, suite -> suite.validAmong(inputs)).stream()
+                .mapToObj(inputs::get)
+                .toList();
+        List<String> questions = ask(problem, suite -> suite.followUps(valid));
+        return IntStream.range(0, valid.size())
+                .filter(i -> questions.get(i).isEmpty())
+                .mapToObj(valid::get)
+                .toList();
     }
 
     private <T> T ask(PoolEntry entry, Problem problem, Question<T> question)
