@@ -42,7 +42,12 @@ public record CodeChurnFigure(CodeChurnMetric yours, int good, int tangled) impl
             case LINE -> "Lines added or removed in files that existed before, and lines copied from them.";
         };
         String more = HumanFormat.count(yours.fresh(), "more " + yours.unit().noun());
-        return yours.fresh() == 0 ? counted : counted + " New files have " + more + ".";
+        return counted + (yours.fresh() == 0 ? "" : " New files have " + more + ".") + caveat();
+    }
+
+    /// A good design may invest in one stage, and profit in a later one.
+    private String caveat() {
+        return tangled > good ? "" : " In this stage, a low count isn't a sign of a good design.";
     }
 
     @Override
@@ -52,6 +57,7 @@ public record CodeChurnFigure(CodeChurnMetric yours, int good, int tangled) impl
 
     @Override
     public void print(TerminalWriter out) {
-        out.paragraph("%s, %d in a good design, and %d in a tangled one.".formatted(title(), good, tangled));
+        String counts = "%s, %d in a good design, and %d in a tangled one.".formatted(title(), good, tangled);
+        out.paragraph(counts + caveat());
     }
 }

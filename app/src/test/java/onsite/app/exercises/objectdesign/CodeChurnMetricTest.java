@@ -135,6 +135,14 @@ class CodeChurnMetricTest {
                 .contains(new CodeChurnMetric(ChurnUnit.STATEMENT, 0, 3));
     }
 
+    @Test
+    void aStageThatFavorsTheTangledDesignSaysSo() {
+        CodeChurnMetric yours = figure(Language.GO, "a\n", "b\n").yours();
+
+        assertThat(new CodeChurnFigure(yours, 4, 1).explanation()).endsWith("isn't a sign of a good design.");
+        assertThat(new CodeChurnFigure(yours, 1, 4).explanation()).doesNotContain("isn't a sign");
+    }
+
     @ParameterizedTest
     @EnumSource(names = {"PYTHON", "GO"})
     void pythonAndGoAreCountedInLines(Language language) {
