@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import onsite.exercise.KebabCaseEnum;
@@ -107,11 +106,9 @@ public final class Exam {
         return items.stream().map(Item::answer).toList();
     }
 
-    /// Changes with the prompt, the rubrics and the answers, and with it every remembered pass. It leaves out
-    /// [Rubric#SIZE]: one more question among hundreds is no reason to repeat an exam.
+    /// Changes with the prompt, the rubrics and the answers, and with it every remembered pass.
     public int version() {
-        String request = new ReadingRequest(answers(), 0).text();
-        return request.replaceAll("(?m)^- `" + Rubric.SIZE + "`: .*\n", "").hashCode();
+        return new ReadingRequest(answers(), 0).text().hashCode();
     }
 
     /// Why the reader fails, as sentences; empty if it passes.
@@ -145,11 +142,8 @@ public final class Exam {
                 return Optional.of("It gave a yes to a bad answer.");
             }
             rejected += item.sound() && !passes ? 1 : 0;
-            // An exam that an upgrade interrupted has findings from before a question was added.
-            Set<String> asked = read.rubric().questions().keySet();
-            missedYeses += (int) labeled(item, true)
-                    .filter(id -> asked.contains(id) && !read.finding(id).yes())
-                    .count();
+            missedYeses += (int)
+                    labeled(item, true).filter(id -> !read.finding(id).yes()).count();
             falseYeses += (int)
                     labeled(item, false).filter(id -> read.finding(id).yes()).count();
         }

@@ -11,7 +11,6 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import onsite.exercise.interview.Grade;
 import onsite.exercise.interview.Level;
 import onsite.rubrics.Rubric.Criterion;
@@ -104,23 +103,13 @@ class SizeQuestionTest {
         assertThat(new ChatReading(after).correction()).contains("the yes has no quote");
     }
 
-    /// Replace the number when a change of the exam should make every model take it again.
     @Test
-    void aPassFromBeforeTheQuestionStillCounts() {
-        assertThat(Exam.WHOLE.version()).isEqualTo(745_532_289);
-    }
-
-    @Test
-    void theExamExpectsBothAnswersAndAcceptsFindingsFromBeforeTheQuestion() {
+    void theExamExpectsBothAnswers() {
         List<Exam.Item> labeled = Exam.WHOLE.items().stream()
                 .filter(item -> item.answer().questions().containsKey("size")
                         && !item.either().contains("size"))
                 .toList();
-        Optional<String> failure = Exam.WHOLE.failure(Exam.WHOLE.items().stream()
-                .map(item -> unasked(FakeModel.labels(item)))
-                .toList());
 
         assertThat(labeled).extracting(item -> item.yes().containsKey("size")).contains(true, false);
-        assertThat(failure).isEmpty();
     }
 }

@@ -57,11 +57,12 @@ criteria:
     needed: senior
     scope: true
     asks: Was the candidate answerable for something larger than one engineer's assignment? It counts if they set the
-      design or direction that several other engineers then built to, got another team or their leadership to change
-      course, or found and settled an open problem on which a whole product or system depended. A feature, component,
-      migration or tool that they were given and built well doesn't count by itself, however long it took or however
-      large its numbers are. Neither does working on a large system that others designed, asking others for a piece of
-      work, or showing them how. Judge the facts, not words such as "led" or "architected".
+      design or direction that several other engineers then built to, got another team or their leadership to give up a
+      plan or priority of their own, or decided what to do about an unsolved problem on which a whole product depended.
+      A feature, service, migration, saving or tool that they built well doesn't count by itself, even if it was their
+      idea, took long, or has large numbers. Neither does working on a large system that others designed, getting
+      approval or help for their own work, or others choosing to use or copy it. Judge the facts, not words such as
+      "led" or "architected".
     probe: Who built on your design or changed their plans for it, and who decided what the problem was?
     missed: For a senior role, pick a project in which you set the direction for other engineers, or for a whole system.
   - id: org

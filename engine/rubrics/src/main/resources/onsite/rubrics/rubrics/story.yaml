@@ -69,11 +69,11 @@ criteria:
     needed: senior
     scope: true
     asks: Was the candidate answerable for something larger than one engineer's assignment? It counts if they set the
-      direction that several other engineers then worked to, got another team or their leadership to change course, or
-      found and settled an open problem on which a whole product or system depended. A feature, bug, incident, tool or
-      intern that they handled well doesn't count by itself, however long it took or however large its numbers are, and
-      neither does asking others for a piece of work or showing them how. Judge the facts, not words such as "led" or
-      "owned".
+      direction that several other engineers then worked to, got another team or their leadership to give up a plan or
+      priority of their own, or decided what to do about an unsolved problem on which a whole product depended. A
+      feature, bug, incident, migration, saving, tool or intern that they handled well doesn't count by itself, even if
+      it was their idea, took long, or has large numbers. Neither does getting approval or help for their own work, or
+      others choosing to use or copy it. Judge the facts, not words such as "led" or "owned".
     probe: Whose work or decisions changed because of you, and who decided what the problem was?
     missed: For a senior role, pick a story in which you set the direction for other people, or for a whole system.
   - id: org
