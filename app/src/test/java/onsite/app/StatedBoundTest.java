@@ -134,6 +134,15 @@ class StatedBoundTest {
         assertThat(lost).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({"redundant-connection, O(n^2)", "connected-components, O(V * E)"})
+    void theInverseAckermannFunctionIsNotALinearFactor(String slug, String tooSlow) {
+        ComplexityGoal goal = ComplexityGoal.of(problem(slug));
+
+        assertThat(isBest(goal, tooSlow)).isFalse();
+        assertThat(isBest(goal, "O(n * alpha(n))")).isTrue();
+    }
+
     private static ComplexityGoal withoutBound(ComplexityGoal goal, String editorial) {
         ComplexityClaim heading = editorial
                 .lines()

@@ -26,6 +26,7 @@ record GrowthExpression(int degree, int logs, Set<String> variables) {
     static GrowthExpression parse(String expression) {
         String text = expression
                 .toLowerCase(Locale.ROOT)
+                .replaceAll("(?:α|\\balpha) ?(?:\\([^()]*\\)|of \\w+)", " 1 ") // at most 4 in practice
                 .replace("²", "^2")
                 .replace("³", "^3")
                 .replace("ⁿ", "^n")
