@@ -252,6 +252,7 @@ class McpTest {
             }
         } finally {
             process.destroyForcibly();
+            round.end(); // an open round would turn the tutor off for the other tests
         }
     }
 
@@ -303,6 +304,7 @@ class McpTest {
             api = new ApiClient(server);
         }
         assertThat(round.say(STORY)).contains("Interviewer: ");
+        round.end();
     }
 
     @Test
