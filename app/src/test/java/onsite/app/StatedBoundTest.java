@@ -179,6 +179,16 @@ class StatedBoundTest {
     }
 
     @Test
+    void aTestWithManyCallsIsDescribedPerCall() {
+        ComplexityDescriber describer = ComplexityDescriber.PRETTY.about(Optional.of(problem("search-rotated")));
+        var scan = new MeasuredComplexity(
+                LINEARITHMIC, Optional.of(ComplexityClass.QUADRATIC), 2, List.of(new MeasuredComplexity.Point(8, 100)));
+
+        assertThat(describer.time(scan))
+                .isEqualTo("Time complexity: about O(n) per call. Expected: O(log n) per call.");
+    }
+
+    @Test
     void aMeasurementIsNeverWrittenAsTheBound() {
         assertThat(mark("Complexity", problem("k-closest-points-to-origin"), "", LINEARITHMIC)
                         .measured())

@@ -280,6 +280,9 @@ record VerdictExplainer(
                         + (measured == expected
                                 ? ", as expected, but each step takes too long"
                                 : ", but " + name.apply(expected) + " is expected"))
-                .orElse(name.apply(expected) + " is expected");
+                .orElseGet(() -> problem.bound()
+                        .filter(bound -> !bound.hasTime(expected))
+                        .map(bound -> "our solution takes " + bound.describeTime())
+                        .orElse(name.apply(expected) + " is expected"));
     }
 }

@@ -53,7 +53,7 @@ public record ComplexityChart(
     static ComplexityChart of(MeasuredComplexity complexity, ComplexityDescriber words) {
         return of(
                 words.time(complexity),
-                words.timeBound().isPresent(),
+                words.timeBound().isPresent() || words.isPerCall(),
                 complexity.expected(),
                 complexity.measured(),
                 complexity.points().stream()

@@ -1,7 +1,7 @@
 package onsite.app.platform.submissions;
 
 import java.util.Optional;
-import onsite.coach.mock.BigO;
+import onsite.app.platform.text.ComplexityDescriber;
 import onsite.coach.mock.TargetComplexity;
 import onsite.exercise.Bound;
 import onsite.exercise.Judgement;
@@ -20,6 +20,7 @@ public final class VerdictSummary {
 
     static String of(Judgement judgement, TestScope scope, Optional<Problem> problem) {
         Optional<Bound> bound = problem.map(TargetComplexity::of).flatMap(TargetComplexity::unmeasuredBound);
+        ComplexityDescriber words = ComplexityDescriber.PRETTY.about(problem);
         boolean accepted = judgement.verdict() == Verdict.ACCEPTED;
         if (judgement.followUp().isPresent()) {
             return "Follow-up: " + judgement.followUp().get().question();
@@ -32,7 +33,8 @@ public final class VerdictSummary {
                 accepted
                         ? judgement
                                 .complexity()
-                                .flatMap(time -> bound.isPresent() ? besideBound(time, bound.get()) : growth(time))
+                                .flatMap(
+                                        time -> bound.isPresent() ? besideBound(time, bound.get()) : growth(time, words))
                                 .orElse(tests)
                         : tests;
         };
@@ -68,11 +70,11 @@ public final class VerdictSummary {
                         + bound.describeTime() + ".");
     }
 
-    private static Optional<String> growth(MeasuredComplexity time) {
+    private static Optional<String> growth(MeasuredComplexity time, ComplexityDescriber words) {
         return time.measured().map(measured -> {
-            String about = "About " + BigO.of(measured) + ", ";
+            String about = "About " + words.o(measured) + ", ";
             if (!time.isAsExpected()) {
-                return about + "but " + BigO.of(time.expected()) + " is possible.";
+                return about + "but " + words.o(time.expected()) + " is possible.";
             }
             return about
                     + (time.timesReference().isPresent() ? "but slower than our solution." : "as fast as expected.");

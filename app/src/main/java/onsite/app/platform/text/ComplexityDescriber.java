@@ -74,8 +74,20 @@ public record ComplexityDescriber(Function<ComplexityClass, String> growth, Opti
         return subject + " " + goal.orElseThrow().grows(measured) + ".";
     }
 
-    /// A time, such as `O(n²)`.
+    /// Whether people state the time per call, while the judge measures all calls together.
+    public boolean isPerCall() {
+        return goal.filter(it -> it.perCall() && it.bound().isPresent()).isPresent();
+    }
+
+    /// The time of a whole test as people state it, such as `O(n²)` or `O(n) per call`.
     public String o(ComplexityClass of) {
+        return goal.filter(_ -> isPerCall())
+                .flatMap(it -> it.ofOneCall(of))
+                .map(each -> total(each) + " per call")
+                .orElseGet(() -> total(of));
+    }
+
+    private String total(ComplexityClass of) {
         boolean isLoose = goal.filter(it -> it.isLooselyExponential(of)).isPresent();
         return isLoose ? "exponential time" : "O(" + growth.apply(of) + ")";
     }
@@ -113,7 +125,7 @@ public record ComplexityDescriber(Function<ComplexityClass, String> growth, Opti
     private Optional<String> read(ComplexityClaim statement) {
         ComplexityClass instead = statement.others().getFirst();
         if (statement.stated() == ComplexityClass.LINEAR && instead == ComplexityClass.LINEARITHMIC) {
-            return Optional.of("Your code sorts its input, which takes " + o(instead) + ".");
+            return Optional.of("Your code sorts its input, which takes " + total(instead) + ".");
         }
         boolean less = statement.stated() == ComplexityClass.LINEARITHMIC && instead == ComplexityClass.LINEAR
                 || statement.stated() == ComplexityClass.QUADRATIC_LOG && instead == ComplexityClass.QUADRATIC;

@@ -93,7 +93,8 @@ public record TargetComplexity(ComplexityClass total, boolean perCall, String si
         };
     }
 
-    private Optional<ComplexityClass> ofOneCall(ComplexityClass growth) {
+    /// The time per call that adds up to a growth; empty unless n counts calls.
+    public Optional<ComplexityClass> ofOneCall(ComplexityClass growth) {
         return TIMES_N.entrySet().stream()
                 .filter(each -> perCall && each.getValue() == growth)
                 .map(Map.Entry::getKey)
