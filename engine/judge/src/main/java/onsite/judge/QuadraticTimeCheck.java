@@ -20,7 +20,8 @@ import onsite.runner.run.RunLog;
 /// make every verdict slow.
 ///
 /// Code that is quadratic only because the library shifts or copies an array is left to the limit:
-/// well-known solutions do that. So is all Python, where slices hide such copies.
+/// well-known solutions do that. So is JavaScript that takes the oldest key of a `Map` or a `Set`, which skips all
+/// deleted ones, and all Python, where slices hide such copies.
 record QuadraticTimeCheck(VerdictExplainer explainer) {
     /// Divides the lowest CPU limit. With shorter times, noise could look like growth.
     private static final int LIMIT_PART = 10;
@@ -38,6 +39,17 @@ record QuadraticTimeCheck(VerdictExplainer explainer) {
             "\\.(?:insert|add)\\(\\s*0\\s*,|\\.(?:remove|deleteCharAt)\\(\\s*0\\s*\\)"
                     + "|\\bcopyOfRange\\(|\\.(?:shift|unshift|splice|slice)\\("
                     + "|\\.(?:erase|insert)\\(\\s*\\w+\\.begin\\(\\)\\s*[,)]|\\bvector<\\w+>\\s*\\w*\\s*\\(\\s*\\w+\\.begin\\(\\)\\s*\\+");
+
+    private static final Pattern OLDEST_KEY = Pattern.compile(
+            "\\.(?:keys|values|entries)\\(\\)\\s*\\.next\\(|\\b(?:const|let|var)\\s*\\[\\s*\\w+\\s*]\\s*=");
+
+    /// Whether the library may be what makes the code quadratic.
+    ///
+    /// @param code without comments and strings
+    static boolean mayBeSlowedByLibrary(String code) {
+        return SHIFTS.matcher(code).find()
+                || (code.contains(".delete(") && OLDEST_KEY.matcher(code).find());
+    }
 
     /// @param allowed the worst accepted complexity on these tests
     /// @return the measured complexity, if the submission was rejected for it
@@ -57,7 +69,7 @@ record QuadraticTimeCheck(VerdictExplainer explainer) {
                 .boxed()
                 .max(Comparator.comparingLong(i -> outcomes.get(i).cpuMicros()));
         if (slowest.isEmpty()
-                || SHIFTS.matcher(SourceText.of(judged.submission()).bare()).find()) {
+                || mayBeSlowedByLibrary(SourceText.of(judged.submission()).bare())) {
             return Optional.empty();
         }
         TestCase test = cases.get(slowest.get());

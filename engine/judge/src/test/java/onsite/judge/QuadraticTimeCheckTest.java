@@ -13,6 +13,18 @@ import org.junit.jupiter.params.provider.CsvSource;
 class QuadraticTimeCheckTest {
     @ParameterizedTest
     @CsvSource({
+        "cache.delete(cache.keys().next().value);, true",
+        "const [oldest] = bucket; bucket.delete(oldest);, true",
+        "queue.remove(0);, true",
+        "const [first] = nums;, false",
+        "seen.delete(nums[i]);, false"
+    })
+    void usualCallsThatTheLibraryMakesSlowAreLeftToTheLimit(String code, boolean exempt) {
+        assertThat(QuadraticTimeCheck.mayBeSlowedByLibrary(code)).isEqualTo(exempt);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
         "QUADRATIC, 1.98, true",
         "CUBIC, 2.9, true",
         "QUADRATIC, 1.7, false",
