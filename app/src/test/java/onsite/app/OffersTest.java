@@ -459,7 +459,7 @@ class OffersTest {
                 .contains(
                         "Amazon’s offer averages $362.5K a year",
                         "Stock: $195K over one year (you offered $150K)",
-                        "would average $351.1K a year, counting this grant once")
+                        "would average $351.1K a year, without a new grant")
                 .doesNotContain("$552");
         assertThat(call()).contains("$150K in stock over one year", "$292.3K").doesNotContain("over four years");
     }

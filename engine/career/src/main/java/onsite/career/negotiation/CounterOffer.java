@@ -164,7 +164,7 @@ public record CounterOffer(NegotiationSetup setup, OfferTerms wanted, OfferTerms
         String basis = switch (grant().renewal()) {
             case UNKNOWN -> ", if the grant renews";
             case RENEWS -> ", with the grant renewed";
-            case ONCE -> ", counting this grant once";
+            case ONCE -> ", without a new grant";
         };
         return "Over four years, the whole package would average %s%s a year%s."
                 .formatted(
