@@ -108,6 +108,14 @@ class ListsAndNotesTest {
     }
 
     @Test
+    void theNameOfABuiltInListLeadsToIt() throws Exception {
+        HttpResponse<String> refused = api.form("/lists", Map.of("name", "grind 75", "text", "Two Sum"));
+
+        assertThat(refused.statusCode()).isEqualTo(422);
+        assertThat(refused.body()).contains("Grind 75 is built in.");
+    }
+
+    @Test
     void aRefusedListKeepsWhatWasTyped() throws Exception {
         HttpResponse<String> refused = api.form("/lists", Map.of("name", "Groceries", "text", "milk and eggs"));
         assertThat(refused.statusCode()).isEqualTo(422);

@@ -221,7 +221,12 @@ public record PersonalListPages(AppContext app) implements Routes {
         if (name.length() > PersonalList.NAME_MAX) {
             form.complain("name", "A name can have up to " + PersonalList.NAME_MAX + " characters.");
         }
-        boolean isTaken = Stream.concat(ProblemList.wellKnown(app.content()).stream(), user.practice().lists().stream())
+        ProblemList.wellKnown(app.content()).stream()
+                .filter(other -> other.name().equalsIgnoreCase(name))
+                .findFirst()
+                .ifPresent(other -> form.complain(
+                        "name", other.name() + " is built in. Find it on the coding page, or pick another name."));
+        boolean isTaken = user.practice().lists().stream()
                 .anyMatch(other -> !other.id().equals(id) && other.name().equalsIgnoreCase(name));
         if (isTaken || name.equalsIgnoreCase(ProblemList.STARRED)) {
             form.complain("name", "Another list already has this name.");
