@@ -14,14 +14,15 @@ final class Deadline {
     <T> Optional<T> call(Callable<T> task, long millis) throws Exception {
         var result = new Result<T>();
         var done = new CountDownLatch(1);
-        Runnable work = () -> {
-            try {
-                result.value = task.call();
-            } catch (Throwable e) {
-                result.failure = e;
-            }
-            done.countDown();
-        };
+        Runnable work =
+                () -> {
+                    try {
+                        result.value = task.call();
+                    } catch (Throwable e) {
+                        result.failure = e;
+                    }
+                    done.countDown();
+                };
         Thread thread = Thread.ofVirtual().start(work);
         try {
             if (!done.await(millis, TimeUnit.MILLISECONDS)) {

@@ -33,8 +33,8 @@ public final class VerdictSummary {
                 accepted
                         ? judgement
                                 .complexity()
-                                .flatMap(
-                                        time -> bound.isPresent() ? besideBound(time, bound.get()) : growth(time, words))
+                                .flatMap(time ->
+                                        bound.isPresent() ? besideBound(time, bound.get()) : growth(time, words))
                                 .orElse(tests)
                         : tests;
         };
