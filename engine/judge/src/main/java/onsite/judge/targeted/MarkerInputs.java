@@ -9,8 +9,8 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Random;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.IntPredicate;
 import java.util.function.LongUnaryOperator;
@@ -34,8 +34,8 @@ public final class MarkerInputs {
     private static final int AMOUNTS_PART = 8;
 
     private final Signature signature;
-    private final SortedSet<Long> seenNumbers = new TreeSet<>();
-    private final SortedSet<Long> seenCharacters = new TreeSet<>();
+    private final NavigableSet<Long> seenNumbers = new TreeSet<>();
+    private final NavigableSet<Long> seenCharacters = new TreeSet<>();
 
     public MarkerInputs(Signature signature) {
         this.signature = signature;
@@ -90,7 +90,7 @@ public final class MarkerInputs {
                 .toList();
     }
 
-    private static LongUnaryOperator adding(SortedSet<Long> seen) {
+    private static LongUnaryOperator adding(NavigableSet<Long> seen) {
         return value -> {
             seen.add(value);
             return value;
@@ -98,7 +98,7 @@ public final class MarkerInputs {
     }
 
     /// Renames either all values, keeping their order, or only one, since the others may be syntax or node numbers.
-    private static LongUnaryOperator renaming(SortedSet<Long> values, List<Long> markers, Random random) {
+    private static LongUnaryOperator renaming(NavigableSet<Long> values, List<Long> markers, Random random) {
         if (values.isEmpty() || markers.isEmpty()) {
             return LongUnaryOperator.identity();
         }
