@@ -99,7 +99,7 @@ class DesignCommandsTest {
         assertThat(run("judge", "--problem", "object:parking-lot", "--stage", "2", dir)
                         .out())
                 .startsWith("✓ Accepted")
-                .contains("only reviews the design of Java code", "--lang python --stage 3");
+                .containsIgnoringWhitespaces("only reviews the design of Java code", "--lang python --stage 3");
     }
 
     @Tag("long")
