@@ -58,7 +58,8 @@ public final class Tests implements TestSuite {
     }
 
     private static Input evictions(Rand r, int n) {
-        var cache = constructed(n / 10);
+        // A larger cache would punish JavaScript, whose Set steps over the keys that it deleted.
+        var cache = constructed(n / 25);
         for (int i = 0; i < n; i++) {
             if (r.chance(0.6)) {
                 cache.call("put", i, i % 100);
