@@ -81,8 +81,10 @@ public record ComplexityDescriber(Function<ComplexityClass, String> growth, Opti
 
     /// The time of a whole test as people state it, such as `O(n²)` or `O(n) per call`.
     public String o(ComplexityClass of) {
-        return goal.filter(_ -> isPerCall())
-                .flatMap(it -> it.ofOneCall(of))
+        if (!isPerCall()) {
+            return total(of);
+        }
+        return goal.flatMap(it -> it.ofOneCall(of))
                 .map(each -> total(each) + " per call")
                 .orElseGet(() -> total(of));
     }

@@ -164,8 +164,11 @@ final class ProblemIndex {
     /// By our own name, with or without a LeetCode number. A slug has to be exact, because its words may fit several
     /// problems.
     Optional<Problem> named(String title) {
-        return Optional.ofNullable(byOwnName.get(ProblemName.key(title)))
-                .or(() -> Optional.ofNullable(byOwnSlug.get(title)).filter(_ -> !isTopic(title)));
+        Optional<Problem> byName = Optional.ofNullable(byOwnName.get(ProblemName.key(title)));
+        if (byName.isPresent() || isTopic(title)) {
+            return byName;
+        }
+        return Optional.ofNullable(byOwnSlug.get(title));
     }
 
     /// The most similar first, with or without a LeetCode number.
