@@ -212,6 +212,8 @@ export function makeEditor({
     speak(id, content, next = id) {
       marks.flag([]);
       kept.set(now, view.state);
+      // Reading the layout finishes pending measurements. Later, a tooltip's would look for its place in the new text.
+      view.lineBlockAtHeight(0);
       quiet = true;
       view.setState(kept.get(next) ?? stateOf(content, id, next));
       quiet = false;
