@@ -46,7 +46,7 @@ import org.slf4j.LoggerFactory;
 /// The web app with everything it needs, wired by hand.
 ///
 /// @param stops shutdown actions, in order
-record Server(Deployment deployment, Store store, WebServer web, List<Runnable> stops) implements AutoCloseable {
+public record Server(Deployment deployment, Store store, WebServer web, List<Runnable> stops) implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Server.class);
 
     private static final Duration RECOVERY_PAUSE = Duration.ofSeconds(30);
@@ -59,7 +59,7 @@ record Server(Deployment deployment, Store store, WebServer web, List<Runnable> 
     /// caches and Go's library, which keeps every core busy.
     private static final Duration UNTRAINED_HEAD_START = Duration.ofSeconds(3);
 
-    static Server start(CommandContext context, int port) {
+    public static Server start(CommandContext context, int port) {
         return start(context, port, Optional.empty());
     }
 
@@ -198,7 +198,7 @@ record Server(Deployment deployment, Store store, WebServer web, List<Runnable> 
         }
     }
 
-    String address() {
+    public String address() {
         return web.address();
     }
 
@@ -207,7 +207,7 @@ record Server(Deployment deployment, Store store, WebServer web, List<Runnable> 
     }
 
     /// The lines to print once the server is ready.
-    List<String> startupMessage() {
+    public List<String> startupMessage() {
         return deployment.startupMessage(store, web);
     }
 

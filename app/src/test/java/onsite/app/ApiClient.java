@@ -36,11 +36,11 @@ public record ApiClient(String address, Map<String, String> headers) {
                         seen[n] = i
             """;
 
-    ApiClient(String address) {
+    public ApiClient(String address) {
         this(address, Map.of());
     }
 
-    ApiClient(Server server) {
+    public ApiClient(Server server) {
         this(server.address(), Map.of("Authorization", server.token().authorization()));
     }
 

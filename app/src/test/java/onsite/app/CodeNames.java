@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 
 /// Names that code of candidates and authors can use, one for each overload.
-final class CodeNames {
+public final class CodeNames {
     /// The files of a record's folder `code`, without `.txt`.
     private static final List<String> LISTS = List.of(
             "tests",
@@ -99,7 +99,8 @@ final class CodeNames {
     /// @param list such as `labs-go`
     /// @param engine the sources of the version on the class path
     /// @param temp an empty folder
-    static NavigableSet<String> of(String list, Path engine, Path temp) throws IOException, ClassNotFoundException {
+    public static NavigableSet<String> of(String list, Path engine, Path temp)
+            throws IOException, ClassNotFoundException {
         Path katas = engine.resolve("concurrency/src/main/resources/onsite/concurrency");
         Path objects = engine.resolve("objectdesign/src/main/resources/onsite/objectdesign/play");
         Path labs = engine.resolve("labs/src/main/resources/onsite/labs/program");

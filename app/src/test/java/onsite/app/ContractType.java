@@ -6,7 +6,7 @@ import onsite.exercise.Slug;
 import onsite.exercise.interview.RoundType;
 
 /// An exercise type that's solved in the editor, as a case of every [ExerciseContract]. A new type adds a constant.
-enum ContractType {
+public enum ContractType {
     PROBLEM("two-sum", "problems", RoundType.CODING, "Solution in Java"),
     KATA("kata:hit-counter", "threads", RoundType.DOMAIN, "Close, but broken"),
     OBJECT_DESIGN("object:parking-lot", "objects", RoundType.OBJECT_DESIGN, "A good design at stage"),
@@ -32,8 +32,8 @@ enum ContractType {
 
     private final String id;
     private final String folder;
-    final RoundType round;
-    final String solution;
+    public final RoundType round;
+    public final String solution;
 
     /// @param solution text that only the solution has
     ContractType(String id, String folder, RoundType round, String solution) {
@@ -43,7 +43,7 @@ enum ContractType {
         this.solution = solution;
     }
 
-    ExerciseId original() {
+    public ExerciseId original() {
         return ExerciseId.of(id);
     }
 

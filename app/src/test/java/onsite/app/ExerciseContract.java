@@ -52,7 +52,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// The tests of a class share one server, so each works on its own copy of an exercise. Verdicts go straight into the
 /// store, and no solution runs.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-abstract class ExerciseContract {
+public abstract class ExerciseContract {
     /// At least one for each test of a class that calls [#fresh].
     private static final int COPIES = 10;
 
@@ -70,21 +70,21 @@ abstract class ExerciseContract {
             tips: [Think out loud.]
             """;
 
-    final MovedClock clock = new MovedClock();
+    public final MovedClock clock = new MovedClock();
     private final Random random = new Random(1);
     private final Map<ContractType, Integer> copiesUsed = new EnumMap<>(ContractType.class);
 
-    List<ExercisesOfType> registered;
-    ExerciseRegistry exercises;
-    CommandContext context;
-    LoadedContent content;
-    Server server;
-    ApiClient api;
-    Store elsewhere;
+    public List<ExercisesOfType> registered;
+    public ExerciseRegistry exercises;
+    public CommandContext context;
+    public LoadedContent content;
+    public Server server;
+    public ApiClient api;
+    public Store elsewhere;
 
     @BeforeAll
     void start(@TempDir Path home) throws Exception {
-        CommandContext usual = ServerTest.surroundings(home, System.err);
+        CommandContext usual = TestContext.of(home, System.err);
         context = new CommandContext(
                 usual.terminal(),
                 usual.environment(),
@@ -152,14 +152,14 @@ abstract class ExerciseContract {
     }
 
     /// An exercise that no test has touched.
-    ExerciseId fresh(ContractType type) {
+    public ExerciseId fresh(ContractType type) {
         int number = copiesUsed.merge(type, 1, Integer::sum);
         assertThat(number).as("A new test needs one more of COPIES").isLessThanOrEqualTo(COPIES);
         return type.copy(number);
     }
 
     /// Follows redirects.
-    String get(String address) throws Exception {
+    public String get(String address) throws Exception {
         HttpResponse<String> response = api.get(address);
         Optional<String> target = response.headers().firstValue("Location");
         if (target.isPresent()) {
@@ -169,16 +169,16 @@ abstract class ExerciseContract {
         return response.body();
     }
 
-    void post(String address) throws Exception {
+    public void post(String address) throws Exception {
         post(address, Map.of());
     }
 
-    void post(String address, Map<String, String> fields) throws Exception {
+    public void post(String address, Map<String, String> fields) throws Exception {
         assertThat(api.form(address, fields).statusCode()).as(address).isEqualTo(303);
     }
 
     /// The first group of each match.
-    static List<String> all(String regex, String html) {
+    public static List<String> all(String regex, String html) {
         return Pattern.compile(regex, Pattern.DOTALL)
                 .matcher(html)
                 .results()
@@ -186,26 +186,26 @@ abstract class ExerciseContract {
                 .toList();
     }
 
-    static String first(String regex, String html) {
+    public static String first(String regex, String html) {
         List<String> matches = all(regex, html);
         assertThat(matches).as(regex).isNotEmpty();
         return matches.getFirst();
     }
 
-    String page(ExerciseId exercise) throws Exception {
+    public String page(ExerciseId exercise) throws Exception {
         return get(ExerciseRegistry.address(exercise));
     }
 
-    static String link(ExerciseId exercise) {
+    public static String link(ExerciseId exercise) {
         return "href=\"" + ExerciseRegistry.address(exercise) + "\"";
     }
 
-    String list(ExerciseId exercise) throws Exception {
+    public String list(ExerciseId exercise) throws Exception {
         return get(ExerciseRegistry.list(exercise.kind()));
     }
 
     /// The recommended exercise has a panel instead of a list item.
-    boolean isListedAsDone(ExerciseId exercise) throws Exception {
+    public boolean isListedAsDone(ExerciseId exercise) throws Exception {
         return all("<li[^>]*><a " + Pattern.quote(link(exercise)) + "(.*?)</li>", list(exercise)).stream()
                 .anyMatch(item -> item.contains("Done"));
     }
@@ -217,21 +217,21 @@ abstract class ExerciseContract {
                 .orElse(1);
     }
 
-    ExerciseId firstStage(ExerciseId exercise) throws Exception {
+    public ExerciseId firstStage(ExerciseId exercise) throws Exception {
         return new ExerciseStage(exercise, 1).idAmong(stages(exercise));
     }
 
-    Language language(ExerciseId id) {
+    public Language language(ExerciseId id) {
         ExerciseInfo exercise = exercises.find(ExerciseStage.whole(id)).orElseThrow();
         return exercise.languages().getFirst();
     }
 
-    SubmissionId submit(ExerciseId id, Verdict verdict) {
+    public SubmissionId submit(ExerciseId id, Verdict verdict) {
         return submit(id, verdict, "my attempt");
     }
 
     /// Advances the clock by a minute, and stores a judged submission.
-    SubmissionId submit(ExerciseId id, Verdict verdict, String source) {
+    public SubmissionId submit(ExerciseId id, Verdict verdict, String source) {
         Language language = language(id);
         var code = new Submission(
                 id, language, Submission.of(id.slug(), language, source).files(), Optional.empty());
@@ -261,7 +261,7 @@ abstract class ExerciseContract {
     }
 
     /// Passes every stage, and returns the last submission.
-    SubmissionId solve(ExerciseId exercise) throws Exception {
+    public SubmissionId solve(ExerciseId exercise) throws Exception {
         int last = stages(exercise);
         for (int stage = 1; stage < last; stage++) {
             submit(new ExerciseStage(exercise, stage).id(), Verdict.ACCEPTED);
@@ -269,12 +269,12 @@ abstract class ExerciseContract {
         return submit(exercise, Verdict.ACCEPTED);
     }
 
-    MockEventLog rounds() {
+    public MockEventLog rounds() {
         return server.store().journal().sessions();
     }
 
     /// Goes through the store, because the pages draw a round's exercise at random.
-    SessionId startRound(RoundType type, ExerciseId exercise) {
+    public SessionId startRound(RoundType type, ExerciseId exercise) {
         SessionId round = SessionId.next(random);
         clock.pass(Duration.ofMinutes(2));
         rounds().append(round, Kind.ROUND, RoundPlan.single(type, exercise, 15).json(), clock.instant());
@@ -282,14 +282,14 @@ abstract class ExerciseContract {
     }
 
     /// Ends a round late enough for it to count, and returns the result in its debrief.
-    String endRound(SessionId round) throws Exception {
+    public String endRound(SessionId round) throws Exception {
         clock.pass(Duration.ofMinutes(6));
         post(address(round) + "/end");
         post(address(round) + "/predict", Map.of("guess", "yes"));
         return first("<h2 id=\"score\">(.*?)</h2>", get(address(round)));
     }
 
-    static String address(SessionId round) {
+    public static String address(SessionId round) {
         return "/interview/session/" + round;
     }
 }

@@ -9,9 +9,9 @@ import java.util.regex.Pattern;
 import onsite.app.interview.reading.ScriptedReader;
 
 /// Has a subject read by copy and paste, through its pages.
-record PastedReadings(ApiClient api) {
+public record PastedReadings(ApiClient api) {
     /// @param subject such as `story/ID`
-    String request(String subject) throws Exception {
+    public String request(String subject) throws Exception {
         String page = api.get("/read/" + subject).body();
         Matcher request = Pattern.compile("(?s)id=\"request\"[^>]*>(.*?)</pre>").matcher(page);
         assertThat(request.find()).as(page).isTrue();
@@ -23,7 +23,7 @@ record PastedReadings(ApiClient api) {
                 .replace("&amp;", "&");
     }
 
-    void read(String subject, ScriptedReader reader) throws Exception {
+    public void read(String subject, ScriptedReader reader) throws Exception {
         HttpResponse<String> taken =
                 api.form("/read/" + subject + "/reply", Map.of("reply", reader.reply(request(subject))));
         assertThat(taken.statusCode()).as(taken.body()).isEqualTo(303);

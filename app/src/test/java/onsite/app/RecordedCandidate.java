@@ -28,12 +28,12 @@ public final class RecordedCandidate {
     public static final class MovedClock extends Clock {
         private volatile Duration ahead = Duration.ZERO;
 
-        void set(String moment) {
+        public void set(String moment) {
             ahead = Duration.between(Instant.now(), Instant.parse(moment));
         }
 
         /// Sets a time on this machine's wall clock, because noon in UTC is night in some zones.
-        void setLocal(String time) {
+        public void setLocal(String time) {
             set(LocalDateTime.parse(time)
                     .atZone(ZoneId.systemDefault())
                     .toInstant()

@@ -46,22 +46,22 @@ import onsite.coach.memory.ReviewState;
 /// | `content` | a few problems, cards and questions, so that new ones don't change the answers |
 /// | `addresses.txt` | the pages and drafts to ask for |
 /// | `answers` | what the commands, the coach and the pages said |
-final class RecordedPractice {
+public final class RecordedPractice {
     static final Path FOLDER = Path.of("src/test/recorded/80").toAbsolutePath();
-    static final Path CONTENT = FOLDER.resolve("content");
-    static final Path ANSWERS = FOLDER.resolve("answers");
+    public static final Path CONTENT = FOLDER.resolve("content");
+    public static final Path ANSWERS = FOLDER.resolve("answers");
     static final Path ADDRESSES = FOLDER.resolve("addresses.txt");
 
     /// The morning after the last day. Days began at midnight UTC.
     static final Instant MOMENT = Instant.parse("2026-11-11T08:00:00Z");
 
-    static final ZoneId ZONE = ZoneOffset.UTC;
+    public static final ZoneId ZONE = ZoneOffset.UTC;
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private RecordedPractice() {}
 
-    static CommandContext surroundings(Path home, Clock clock, PrintStream out) {
+    public static CommandContext surroundings(Path home, Clock clock, PrintStream out) {
         return new CommandContext(
                 Terminal.of(out, System.err, false, false, Map.of()),
                 Map.of("ONSITE_HOME", home.toString()),
@@ -73,7 +73,7 @@ final class RecordedPractice {
     }
 
     /// Runs a command at [#MOMENT], and returns what it printed.
-    static String run(Path home, String... words) {
+    public static String run(Path home, String... words) {
         var out = new ByteArrayOutputStream();
         var context = surroundings(home, Clock.fixed(MOMENT, ZONE), new PrintStream(out, true, StandardCharsets.UTF_8));
         assertThat(RootCommand.run(context, port -> 1, words))
@@ -88,14 +88,14 @@ final class RecordedPractice {
         }
     }
 
-    static void unpack(String name, Path to) throws IOException {
+    public static void unpack(String name, Path to) throws IOException {
         try (InputStream in = new GZIPInputStream(Files.newInputStream(FOLDER.resolve(name)))) {
             Files.copy(in, to);
         }
     }
 
     /// Writes what this version answers for a data folder, one file for each kind of answer.
-    static void answer(Path home, Path answers) throws Exception {
+    public static void answer(Path home, Path answers) throws Exception {
         Files.createDirectories(answers);
         for (String command : List.of("plan", "today", "stats")) {
             String json = JSON.readTree(run(home, command, "--json")).toPrettyString();
@@ -178,7 +178,7 @@ final class RecordedPractice {
 
     /// What a reader sees of a page's main part. Leaves out the time of each test, which the export
     /// has, and drawings, whose numbers are in a table below them.
-    static String text(String html) {
+    public static String text(String html) {
         return html.replaceFirst("(?s)\\A.*<main[^>]*>", "")
                 .replaceFirst("(?s)</main>.*", "")
                 .replaceAll("(?s)<figure class=\"strip\">.*?</figure>", "")

@@ -25,16 +25,16 @@ import onsite.app.platform.terminal.Terminal;
 /// Opens the records only as a candidate could: with commands and over HTTP.
 ///
 /// @param format of the store, which names the version
-record RecordedVersion(int format) {
+public record RecordedVersion(int format) {
     /// The morning after the last day. Days began at midnight UTC.
-    static final Clock MORNING = Clock.fixed(Instant.parse("2026-12-10T08:00:00Z"), ZoneOffset.UTC);
+    public static final Clock MORNING = Clock.fixed(Instant.parse("2026-12-10T08:00:00Z"), ZoneOffset.UTC);
 
     private static final Path RECORDED = Path.of("src/test/recorded").toAbsolutePath();
     private static final String MONTHS = "\\b(Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec)[a-z]*\\b";
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /// Where people find the facts.
-    enum Source {
+    public enum Source {
         /// The data folder, opened where it is.
         FOLDER,
         /// The export, imported into an empty folder.
@@ -43,30 +43,30 @@ record RecordedVersion(int format) {
         NEW_EXPORT
     }
 
-    Path file(String name) {
+    public Path file(String name) {
         return RECORDED.resolve(String.valueOf(format)).resolve(name);
     }
 
-    String text(String name) throws IOException {
+    public String text(String name) throws IOException {
         return Files.readString(file(name));
     }
 
-    JsonNode json(String name) throws IOException {
+    public JsonNode json(String name) throws IOException {
         return JSON.readTree(file(name).toFile());
     }
 
     /// The exercises of format 200.
-    static Path content(Path temp) throws IOException {
+    public static Path content(Path temp) throws IOException {
         return new RecordedVersion(200).exercises(temp);
     }
 
     /// Copies the few exercises that there were, so that new ones don't change the facts.
-    Path exercises(Path temp) throws IOException {
+    public Path exercises(Path temp) throws IOException {
         return gather("content", temp);
     }
 
     /// Copies the files that the recorded commands name.
-    Path files(Path temp) throws IOException {
+    public Path files(Path temp) throws IOException {
         return gather("files", temp);
     }
 
@@ -82,7 +82,7 @@ record RecordedVersion(int format) {
         return all;
     }
 
-    static void copy(Path from, Path to) throws IOException {
+    public static void copy(Path from, Path to) throws IOException {
         try (Stream<Path> files = Files.walk(from)) {
             for (Path file : (Iterable<Path>) files::iterator) {
                 Path copy = to.resolve(from.relativize(file).toString());
@@ -96,7 +96,7 @@ record RecordedVersion(int format) {
     }
 
     /// Makes a data folder with everything that was recorded.
-    Path open(Source source, Path temp, Path content) throws IOException {
+    public Path open(Source source, Path temp, Path content) throws IOException {
         Path home = Files.createDirectory(temp.resolve("home"));
         Path export = temp.resolve("export.json");
         switch (source) {
@@ -122,22 +122,22 @@ record RecordedVersion(int format) {
     }
 
     /// Runs a command on [#MORNING], and requires that it succeeds.
-    static Ran run(Path home, Path content, String... words) {
+    public static Ran run(Path home, Path content, String... words) {
         Ran ran = ran(home, content, words);
         assertThat(ran.exit()).as("%s: %s", String.join(" ", words), ran.err()).isZero();
         return ran;
     }
 
-    static Ran ran(Path home, Path content, String... words) {
+    public static Ran ran(Path home, Path content, String... words) {
         return Ran.of(
                 Map.of("ONSITE_HOME", home.toString()), home, content, Optional.empty(), MORNING, port -> port, words);
     }
 
-    static CommandContext surroundings(Path home, Path content) {
+    public static CommandContext surroundings(Path home, Path content) {
         return surroundings(home, content, MORNING);
     }
 
-    static CommandContext surroundings(Path home, Path content, Clock clock) {
+    public static CommandContext surroundings(Path home, Path content, Clock clock) {
         return new CommandContext(
                 Terminal.of(System.out, System.err, false, false, Map.of()),
                 Map.of("ONSITE_HOME", home.toString()),
@@ -150,7 +150,7 @@ record RecordedVersion(int format) {
 
     /// What a reader sees of a page, and what is in its forms. Short names of months, so that a
     /// date is the same everywhere.
-    static String readable(String html) {
+    public static String readable(String html) {
         return RecordedPractice.text(html.replaceAll("<input[^>]* value=\"([^\"]*)\"[^>]*>", "\n$1\n"))
                 .replaceAll(MONTHS, "$1")
                 .replaceAll("\\s+", " ");

@@ -21,8 +21,9 @@ import onsite.objectdesign.ObjectDesignCatalog;
 /// @param wrong fails the first stage; empty if the interviewer doesn't check the work
 /// @param right passes each stage
 /// @param challenge a part of the interviewer's question about `wrong`
-record RoundSample(String slug, Language language, String file, String wrong, List<String> right, String challenge) {
-    static RoundSample of(String format) throws IOException {
+public record RoundSample(
+        String slug, Language language, String file, String wrong, List<String> right, String challenge) {
+    public static RoundSample of(String format) throws IOException {
         return switch (format) {
             case "coding", "debugging" ->
                 new RoundSample(
@@ -59,12 +60,12 @@ record RoundSample(String slug, Language language, String file, String wrong, Li
         };
     }
 
-    Map<String, String> files(String text) {
+    public Map<String, String> files(String text) {
         return file.isEmpty() ? InitialEditorCode.files(text) : Map.of(file, text);
     }
 
     /// The longer lines of the solution that the wrong code lacks.
-    List<String> secrets() {
+    public List<String> secrets() {
         return right.stream()
                 .flatMap(String::lines)
                 .map(String::strip)

@@ -13,9 +13,9 @@ import java.util.stream.Stream;
 /// Something that a server answers, as its router has it.
 ///
 /// @param method `WS` for a WebSocket
-record Route(String method, String path, Set<? extends RouteRole> access) {
+public record Route(String method, String path, Set<? extends RouteRole> access) {
     /// Those that only read come first.
-    static List<Route> all(Server server) {
+    public static List<Route> all(Server server) {
         InternalRouter router = server.web().router();
         Stream<Route> http = router.allHttpHandlers().stream()
                 .map(parsed -> parsed.endpoint)
@@ -34,7 +34,7 @@ record Route(String method, String path, Set<? extends RouteRole> access) {
                 .toList();
     }
 
-    boolean reads() {
+    public boolean reads() {
         return method.equals("GET") || method.equals("WS");
     }
 

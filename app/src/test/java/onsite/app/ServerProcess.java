@@ -11,17 +11,17 @@ import java.util.List;
 import onsite.runner.ProgramRunner;
 
 /// `onsite serve` in a process of its own.
-record ServerProcess(Process process, String address) implements AutoCloseable {
+public record ServerProcess(Process process, String address) implements AutoCloseable {
 
     /// Waits until it prints its address.
     ///
     /// @param wrapper a command that runs the one behind it, such as `unshare`; may be empty
-    static ServerProcess start(Path home, List<String> wrapper) throws IOException {
+    public static ServerProcess start(Path home, List<String> wrapper) throws IOException {
         return start(home, wrapper, List.of());
     }
 
     /// @param options for the JVM; they override the usual ones
-    static ServerProcess start(Path home, List<String> wrapper, List<String> options) throws IOException {
+    public static ServerProcess start(Path home, List<String> wrapper, List<String> options) throws IOException {
         var builder = command(home, wrapper, options, "serve", "--port", "0");
         Process process = builder.start();
         BufferedReader out = process.inputReader(StandardCharsets.UTF_8);
@@ -30,7 +30,7 @@ record ServerProcess(Process process, String address) implements AutoCloseable {
         return new ServerProcess(process, line.split(" ")[3]);
     }
 
-    static ProcessBuilder command(Path home, List<String> wrapper, List<String> options, String... words) {
+    public static ProcessBuilder command(Path home, List<String> wrapper, List<String> options, String... words) {
         List<String> command = new ArrayList<>(wrapper);
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));

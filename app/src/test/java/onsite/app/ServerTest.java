@@ -10,18 +10,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.net.URI;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
-import onsite.app.platform.command.CommandContext;
-import onsite.app.platform.terminal.Terminal;
 import onsite.app.platform.web.WebServer;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.AfterAll;
@@ -51,24 +46,9 @@ class ServerTest {
     private static Server server;
     private static ApiClient api;
 
-    static CommandContext surroundings(Path home, PrintStream out) {
-        return surroundings(home, out, Clock.systemUTC());
-    }
-
-    static CommandContext surroundings(Path home, PrintStream out, Clock clock) {
-        return new CommandContext(
-                Terminal.of(out, out, false, false, Map.of()),
-                Map.of("ONSITE_HOME", home.toString()),
-                home,
-                TestContent.FEW,
-                Optional.of(home.resolve("content.snapshot")),
-                clock,
-                FeatureRegistry.ALL);
-    }
-
     @BeforeAll
     static void start() {
-        server = Server.start(surroundings(home, System.err), 0);
+        server = Server.start(TestContext.of(home, System.err), 0);
         api = new ApiClient(server.address());
     }
 
@@ -409,7 +389,7 @@ class ServerTest {
     void aPortInUseIsSaidSo(@TempDir Path other) {
         int port = URI.create(server.address()).getPort();
 
-        Assertions.assertThatThrownBy(() -> Server.start(surroundings(other, System.err), port))
+        Assertions.assertThatThrownBy(() -> Server.start(TestContext.of(other, System.err), port))
                 .isInstanceOf(WebServer.PortInUse.class)
                 .hasMessageContaining("Port " + port + " is in use")
                 .hasMessageContaining("--port");

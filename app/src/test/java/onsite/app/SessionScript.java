@@ -19,12 +19,13 @@ import onsite.exercise.ExerciseId;
 import onsite.incident.drill.DrillCatalog;
 
 /// How [SessionContractTest] goes through one type of timed session, on its cheapest exercise.
-@SuppressWarnings("ImmutableEnumChecker") // its maps and entry kinds never change
+@SuppressWarnings("ImmutableEnumChecker")
+public // its maps and entry kinds never change
 enum SessionScript {
     CODE_REVIEW("reviews:threads", JournalEntryKind.CODE_REVIEW, Map.of("language", "java"), "4 of ", "") {
         // Three answers earn a vote. The form for an answer would run the program.
         @Override
-        void work(Candidate candidate, String room) throws Exception {
+        public void work(Candidate candidate, String room) throws Exception {
             for (int i = 0; i < 3; i++) {
                 append(candidate, room, Map.of("do", "answer", "claim", "merge"));
                 candidate.post(new Form(room + "/next", Map.of("number", String.valueOf(i))));
@@ -32,7 +33,7 @@ enum SessionScript {
         }
 
         @Override
-        Form lastForm(Candidate candidate, String room) {
+        public Form lastForm(Candidate candidate, String room) {
             long number = events(candidate, room).stream()
                     .filter(event -> event.containsValue("next"))
                     .count();
@@ -40,7 +41,7 @@ enum SessionScript {
         }
 
         @Override
-        String solution() {
+        public String solution() {
             return "The code for ";
         }
     },
@@ -52,7 +53,7 @@ enum SessionScript {
             "Size the system",
             "/guess") {
         @Override
-        void work(Candidate candidate, String room) throws Exception {
+        public void work(Candidate candidate, String room) throws Exception {
             candidate.post(new Form(room + "/go", Map.of("step", "estimate")));
             candidate.post(new Form(room + "/draw", Map.of("text", """
                     components:
@@ -63,26 +64,26 @@ enum SessionScript {
         }
 
         @Override
-        Form lastForm(Candidate candidate, String room) {
+        public Form lastForm(Candidate candidate, String room) {
             return new Form(room + "/end", Map.of());
         }
 
         @Override
-        String solution() {
+        public String solution() {
             return "A design that holds up";
         }
     },
 
     ASSISTED("assisted:payouts", JournalEntryKind.ASSISTED, Map.of(), "Explain the code at line 7", "") {
         @Override
-        void work(Candidate candidate, String room) throws Exception {
+        public void work(Candidate candidate, String room) throws Exception {
             candidate.post(new Form(room + "/ask", Map.of("button", "explain", "file", "Payouts.java", "cursor", "7")));
             candidate.clock().pass(LONG_ENOUGH);
         }
 
         // No round changes the code, so only the first one runs the hidden tests.
         @Override
-        Form lastForm(Candidate candidate, String room) throws Exception {
+        public Form lastForm(Candidate candidate, String room) throws Exception {
             var replay = new Form(room + "/replay", Map.of());
             candidate.post(new Form(room + "/stop", Map.of()));
             if (hiddenTestResults.isEmpty()) {
@@ -96,12 +97,12 @@ enum SessionScript {
         }
 
         @Override
-        String endEvent() {
+        public String endEvent() {
             return "scored";
         }
 
         @Override
-        String solution() {
+        public String solution() {
             return "Reference solution";
         }
     },
@@ -113,17 +114,17 @@ enum SessionScript {
             "key of orders to 7",
             "/talk/guess") {
         @Override
-        void work(Candidate candidate, String room) throws Exception {
+        public void work(Candidate candidate, String room) throws Exception {
             candidate.post(new Form(room + "/talk/do", Map.of("words", "set key of orders to 7")));
         }
 
         @Override
-        Form lastForm(Candidate candidate, String room) {
+        public Form lastForm(Candidate candidate, String room) {
             return new Form(room + "/talk/end", Map.of());
         }
 
         @Override
-        String solution() {
+        public String solution() {
             return Objects.requireNonNull(DrillCatalog.read(TestContent.FEW)
                             .drills()
                             .get(exercise().slug()))
@@ -138,25 +139,25 @@ enum SessionScript {
 
     private static final Map<String, String> hiddenTestResults = new HashMap<>();
 
-    record Form(String address, Map<String, String> fields) {}
+    public record Form(String address, Map<String, String> fields) {}
 
-    record Candidate(Server server, MovedClock clock) {
-        ApiClient api() {
+    public record Candidate(Server server, MovedClock clock) {
+        public ApiClient api() {
             return new ApiClient(server);
         }
 
-        Journal journal() {
+        public Journal journal() {
             return server.store().journal();
         }
 
-        String get(String address) throws Exception {
+        public String get(String address) throws Exception {
             HttpResponse<String> response = api().get(address);
             assertThat(response.statusCode()).as(address).isEqualTo(200);
             return response.body();
         }
 
         /// Returns the target of the redirect.
-        String post(Form form) throws Exception {
+        public String post(Form form) throws Exception {
             HttpResponse<String> response = api().form(form.address(), form.fields());
             assertThat(response.statusCode())
                     .as("%s: %s", form, response.body())
@@ -187,42 +188,42 @@ enum SessionScript {
     }
 
     /// Starts a session as a mock round of its own, and returns its URL.
-    String start(Candidate candidate) throws Exception {
+    public String start(Candidate candidate) throws Exception {
         return candidate.post(new Form(startPage() + "?round=", startForm));
     }
 
     /// Does enough to earn a vote.
-    abstract void work(Candidate candidate, String room) throws Exception;
+    public abstract void work(Candidate candidate, String room) throws Exception;
 
     /// Takes the steps that must come before the end, and returns the form that ends the session.
-    abstract Form lastForm(Candidate candidate, String room) throws Exception;
+    public abstract Form lastForm(Candidate candidate, String room) throws Exception;
 
     /// Text of the debrief that belongs to the solution.
-    abstract String solution();
+    public abstract String solution();
 
     /// The stored name of the event that ends the session.
-    String endEvent() {
+    public String endEvent() {
         return "end";
     }
 
-    ExerciseId exercise() {
+    public ExerciseId exercise() {
         return ExerciseId.of(exercise);
     }
 
-    String startPage() {
+    public String startPage() {
         return ExerciseRegistry.address(exercise());
     }
 
-    String traceOfWork() {
+    public String traceOfWork() {
         return traceOfWork;
     }
 
-    Optional<String> guessPath() {
+    public Optional<String> guessPath() {
         return Optional.of(guessPath).filter(path -> !path.isEmpty());
     }
 
     /// The fields of a session's stored events.
-    List<Map<String, String>> events(Candidate candidate, String room) {
+    public List<Map<String, String>> events(Candidate candidate, String room) {
         return candidate.journal().sessionEvents(log).find(id(room)).orElseThrow().events().stream()
                 .map(StoredEvent::fields)
                 .toList();

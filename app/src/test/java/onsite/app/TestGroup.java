@@ -23,7 +23,7 @@ public final class TestGroup implements AutoCloseable {
         this.content = content;
         this.settings = settings;
         this.clock = clock;
-        CommandContext usual = ServerTest.surroundings(home, System.err);
+        CommandContext usual = TestContext.of(home, System.err);
         Map<String, String> environment = new HashMap<>(usual.environment());
         environment.putAll(settings);
         var context = new CommandContext(
@@ -41,7 +41,7 @@ public final class TestGroup implements AutoCloseable {
         return start(home, TestContent.FEW, variables, clock);
     }
 
-    static TestGroup start(Path home, Path content, Map<String, String> variables, Clock clock) {
+    public static TestGroup start(Path home, Path content, Map<String, String> variables, Clock clock) {
         Map<String, String> settings = new HashMap<>(variables);
         settings.computeIfAbsent(GroupSettings.DATABASE, _ -> Databases.newPostgreSql());
         return new TestGroup(home, content, settings, clock);
@@ -65,7 +65,7 @@ public final class TestGroup implements AutoCloseable {
         return server.store();
     }
 
-    Server server() {
+    public Server server() {
         return server;
     }
 

@@ -1,0 +1,29 @@
+package onsite.app;
+
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.Map;
+import java.util.Optional;
+import onsite.app.platform.command.CommandContext;
+import onsite.app.platform.terminal.Terminal;
+
+/// The context of a server or a command under test: a data folder of its own, and [TestContent#FEW].
+public final class TestContext {
+    private TestContext() {}
+
+    public static CommandContext of(Path home, PrintStream out) {
+        return of(home, out, Clock.systemUTC());
+    }
+
+    public static CommandContext of(Path home, PrintStream out, Clock clock) {
+        return new CommandContext(
+                Terminal.of(out, out, false, false, Map.of()),
+                Map.of("ONSITE_HOME", home.toString()),
+                home,
+                TestContent.FEW,
+                Optional.of(home.resolve("content.snapshot")),
+                clock,
+                FeatureRegistry.ALL);
+    }
+}

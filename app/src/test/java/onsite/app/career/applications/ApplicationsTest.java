@@ -1,0 +1,545 @@
+package onsite.app.career.applications;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import onsite.app.ApiClient;
+import onsite.app.RecordedCandidate.MovedClock;
+import onsite.app.RecordedPractice;
+import onsite.app.Server;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The board of applications over HTTP, and what other pages take from it.
+@Tag("slow")
+class ApplicationsTest {
+    @TempDir
+    private Path home;
+
+    private final MovedClock clock = new MovedClock();
+    private Server server;
+    private ApiClient api;
+
+    @BeforeEach
+    void start() throws Exception {
+        clock.setLocal("2026-11-09T12:00");
+        server = Server.start(RecordedPractice.surroundings(home, clock, System.out), 0);
+        api = new ApiClient(server.address());
+    }
+
+    @AfterEach
+    void stop() {
+        server.close();
+    }
+
+    private LocalDate in(int days) {
+        return LocalDate.ofInstant(clock.instant(), ZoneId.systemDefault()).plusDays(days);
+    }
+
+    private String body(String path) throws Exception {
+        return api.get(path).body();
+    }
+
+    private HttpResponse<String> send(String path, Map<String, String> fields) throws Exception {
+        HttpResponse<String> response = api.form(path, fields);
+        assertThat(response.statusCode()).as(path).isEqualTo(303);
+        return response;
+    }
+
+    /// @return the address of the application
+    private String apply(String company) throws Exception {
+        return send("/applications", Map.of("company", company, "role", "SRE"))
+                .headers()
+                .firstValue("Location")
+                .orElseThrow()
+                .replaceFirst(".*changed=", "/applications/");
+    }
+
+    private void move(String application, String to) throws Exception {
+        send(application + "/move", Map.of("to", to));
+    }
+
+    private void date(String application, String company, String what, int days) throws Exception {
+        send(application, Map.of("company", company, "next", what, "date", in(days).toString()));
+    }
+
+    /// The companies in a column.
+    private List<String> column(String stage) throws Exception {
+        String column = body("/applications")
+                .replaceFirst("(?s).*<h3 id=\"stage-" + stage + "\">", "")
+                .replaceFirst("(?s)</section>.*", "");
+        return Pattern.compile("<b>(.*?)</b>")
+                .matcher(column)
+                .results()
+                .map(match -> match.group(1))
+                .toList();
+    }
+
+    @Test
+    void anApplicationMovesAndComesBack() throws Exception {
+        assertThat(body("/applications")).contains("Where did you apply?");
+        String stripe = apply("Stripe");
+        move(stripe, "screen");
+        assertThat(column("screen")).containsExactly("Stripe");
+
+        String changed = stripe.replace("/applications/", "/applications?changed=");
+        assertThat(body(changed)).contains("Stripe: Phone screen");
+        var at = Pattern.compile("name=\"at\" value=\"(\\d+)\"").matcher(body(changed));
+        assertThat(at.find()).isTrue();
+        send(stripe + "/undo", Map.of("at", at.group(1)));
+        send(stripe + "/undo", Map.of("at", at.group(1))); // a second click changes nothing
+
+        assertThat(column("screen")).isEmpty();
+        assertThat(column("applied")).containsExactly("Stripe");
+        date(stripe, "Stripe", "check-in", 3);
+        assertThat(body(changed)).doesNotContain("Stripe: ");
+    }
+
+    @Test
+    void anApplicationCanBeEnteredWeeksLater() throws Exception {
+        send("/applications", Map.of("company", "Stripe", "on", in(-6).toString()));
+        send("/applications", Map.of("company", "Meta", "on", in(-40).toString()));
+
+        assertThat(body("/applications"))
+                .contains("Check in with Stripe tomorrow", "No news since", "<dd>None of 1</dd>");
+        var tomorrow = Map.of("company", "Google", "on", in(1).toString());
+        assertThat(api.form("/applications", tomorrow).statusCode()).isEqualTo(422);
+        assertThat(column("applied")).containsExactly("Stripe", "Meta");
+    }
+
+    @Test
+    void theDateOfTheLatestStageCanBeCorrected() throws Exception {
+        String stripe = apply("Stripe");
+        send(stripe + "/since", Map.of("on", in(-3).toString()));
+        assertThat(body(stripe)).contains("You applied on November 6.");
+
+        move(stripe, "screen");
+        send(stripe + "/since", Map.of("on", in(-5).toString()));
+
+        assertThat(body(stripe))
+                .containsPattern("name=\"on\"[^>]* value=\"2026-11-04\"")
+                .doesNotContain("November 6", "November 9");
+        assertThat(api.form(stripe + "/since", Map.of("on", "soon")).statusCode())
+                .isEqualTo(422);
+    }
+
+    @Test
+    void aNewApplicationWithAMistakeKeepsWhatWasTyped() throws Exception {
+        var response = api.form("/applications", Map.of("company", " ", "role", "SRE", "on", "2026-11-12"));
+
+        assertThat(response.statusCode()).isEqualTo(422);
+        assertThat(response.body())
+                .contains(
+                        "id=\"company-about\" class=\"complaint\">Enter the name of the company.",
+                        "id=\"on-about\" class=\"complaint\">Thursday, November 12 is in the future.",
+                        "value=\"SRE\"",
+                        "value=\"2026-11-12\"");
+        assertThat(body("/applications")).contains("No applications yet");
+    }
+
+    @Test
+    void shortFormsExplainMistakesBelowTheirFields() throws Exception {
+        String stripe = apply("Stripe");
+        Map<String, String> fields =
+                Map.of(stripe + "/since", "on", stripe + "/write/status/signature", "name", "/day/wins", "text");
+        String tooLong = "x".repeat(501);
+
+        for (var field : fields.entrySet()) {
+            var response = api.form(field.getKey(), Map.of(field.getValue(), tooLong));
+
+            assertThat(response.statusCode()).isEqualTo(422);
+            assertThat(response.body())
+                    .contains(
+                            "id=\"" + field.getValue() + "-about\" class=\"complaint\"",
+                            "autofocus value=\"" + tooLong + "\"");
+        }
+    }
+
+    @Test
+    void aFoldOpensForAMistakeInsideIt() throws Exception {
+        String stripe = apply("Stripe");
+        String open = "<details[^>]* open>\\s*<summary><h2[^>]*>Company and contact";
+
+        assertThat(body(stripe)).doesNotContainPattern(open);
+        assertThat(api.form(stripe, Map.of("company", "")).body()).containsPattern(open);
+    }
+
+    @Test
+    void theInterviewDayNamesTheNextInterviewAndOpensItsChecklist() throws Exception {
+        String meta = apply("Meta");
+        move(meta, "onsite");
+        date(meta, "Meta", "interview", 1);
+        date(apply("Stripe"), "Stripe", "decision", 0);
+        assertThat(body("/day"))
+                .contains("Meta onsite", "Tue, Nov 10")
+                .containsPattern("id=\"day-before\" open")
+                .doesNotContain("Stripe");
+
+        clock.pass(Duration.ofDays(1));
+        assertThat(body("/day")).contains("id=\"morning\" open").doesNotContain("id=\"day-before\" open");
+
+        clock.pass(Duration.ofDays(1));
+        assertThat(body("/day")).contains("Before your interview").doesNotContain("Meta");
+    }
+
+    @Test
+    void nobodyWhoSignedIsToldToApplyAgain() throws Exception {
+        move(apply("Meta"), "signed");
+
+        assertThat(body("/applications")).contains("You signed with Meta").doesNotContain("Apply to another", "0 open");
+    }
+
+    @Test
+    void theOldAddressLeadsToTheBoard() throws Exception {
+        assertThat(api.get("/process").headers().firstValue("Location")).contains("/applications");
+    }
+
+    @Test
+    void formsOfOlderVersionsStillWork() throws Exception {
+        String added = send("/process", Map.of("company", "Acme"))
+                .headers()
+                .firstValue("Location")
+                .orElseThrow();
+        String acme = added.replaceFirst(".*changed=", "/process/");
+
+        send(acme, Map.of("stage", "application", "outcome", "passed"));
+        send(acme, Map.of("stage", "application", "outcome", "passed")); // a second click
+        assertThat(column("screen")).containsExactly("Acme");
+
+        send(acme, Map.of("stage", "screen", "outcome", "failed"));
+        assertThat(body("/applications")).contains("Rejected after phone screen");
+    }
+
+    @Test
+    void anApplicationThatEndedIsKeptApart() throws Exception {
+        String meta = apply("Meta");
+        move(meta, "screen");
+        move(meta, "rejected");
+
+        assertThat(column("screen")).isEmpty();
+        assertThat(body("/applications")).contains("Ask for feedback today.", "Rejected after phone screen");
+        assertThat(body(meta)).contains("Ask Meta for feedback");
+    }
+
+    @Test
+    void aMistakeIsExplainedNextToItsFieldAndNothingTypedIsLost() throws Exception {
+        String stripe = apply("Stripe");
+
+        var response = api.form(
+                stripe,
+                new HashMap<>(Map.of(
+                        "company", "",
+                        "notes", "Ask about on-call",
+                        "next", "interview",
+                        "time", "25:00")));
+
+        assertThat(response.statusCode()).isEqualTo(422);
+        assertThat(response.body())
+                .contains(
+                        "Enter the name of the company.",
+                        "Enter the date, or choose",
+                        "Enter a time such as 2pm or 14:30.",
+                        "Ask about on-call</textarea>",
+                        "<option value=\"interview\" selected>");
+    }
+
+    @Test
+    void detailsChangedInAnotherTabAreNotReplacedUnseen() throws Exception {
+        String acme = apply("Acme");
+        String seen = body(acme).replaceFirst("(?s).*name=\"seen\" value=\"([0-9]+)\".*", "$1");
+        clock.setLocal("2026-11-09T12:05");
+        send(acme, Map.of("company", "Acme", "contact", "Dana", "seen", seen));
+
+        HttpResponse<String> refused = api.form(acme, Map.of("company", "Acme", "notes", "Ask about Go", "seen", seen));
+
+        assertThat(refused.statusCode()).isEqualTo(409);
+        assertThat(refused.body()).contains("You changed this in another tab", "Ask about Go", "value=\"Dana\"");
+        assertThat(body(acme)).contains("value=\"Dana\"");
+    }
+
+    @Test
+    void onlySilentCompaniesAreCalledSilent() throws Exception {
+        String stripe = apply("Stripe");
+        move(apply("Meta"), "signed");
+        assertThat(body(stripe)).contains("nothing to do right now");
+
+        clock.pass(Duration.ofDays(32));
+
+        assertThat(body(stripe)).contains("heard from them in over a month");
+    }
+
+    @Test
+    void todayShowsWhatIsDueUntilItIsDone() throws Exception {
+        String stripe = apply("Stripe");
+        assertThat(body("/today")).doesNotContain("Check in with Stripe");
+        clock.pass(Duration.ofDays(9));
+        assertThat(body("/today")).contains("Check in with Stripe", "href=\"" + stripe + "\"");
+        assertThat(body("/applications")).contains("Overdue since Mon, Nov 16", "Overdue</span>");
+        assertThat(body("/today")).contains("Overdue since Mon, Nov 16");
+
+        send(stripe + "/write/status", Map.of());
+        send(stripe + "/write/status", Map.of()); // a second click changes nothing
+
+        assertThat(body("/today")).doesNotContain("Check in with Stripe");
+        assertThat(body(stripe)).containsOnlyOnce("<dd>Checked in</dd>");
+    }
+
+    @Test
+    void manyFollowUpsDoNotFloodTheDay() throws Exception {
+        for (String company : List.of("A", "B", "C", "D", "E")) {
+            apply(company);
+        }
+        clock.pass(Duration.ofDays(8));
+
+        assertThat(body("/today"))
+                .contains("Check in with B", "3 more follow-ups")
+                .doesNotContain("Check in with C");
+    }
+
+    @Test
+    void thePlanTakesOverAnInterview() throws Exception {
+        String meta = apply("Meta");
+        move(meta, "onsite");
+        date(meta, "Meta", "interview", 30);
+        var plan = Map.of("application", meta.replace("/applications/", ""));
+        assertThat(send("/plan/interview", plan).headers().firstValue("Location"))
+                .contains("/welcome?company=meta&date=" + in(30));
+
+        send("/plan", Map.of("date", in(60).toString(), "hours", "2", "language", "go"));
+        assertThat(body("/plan")).contains("Your Meta onsite is on December 9.");
+        send("/plan/interview", plan);
+
+        assertThat(body("/plan"))
+                .contains("Meta: 30 days until your interview", "This plan prepares you for your Meta onsite.");
+        assertThat(body(meta)).contains("See your plan");
+        assertThat(body("/today")).contains("href=\"/stories\"");
+    }
+
+    @Test
+    void aPlanForACompanyThatOnsiteDoesNotKnowNamesNoOther() throws Exception {
+        send("/plan", Map.of("company", "meta", "date", in(60).toString(), "hours", "2"));
+        String harbor = apply("Harbor Lights");
+        move(harbor, "onsite");
+        date(harbor, "Harbor Lights", "interview", 30);
+
+        send("/plan/interview", Map.of("application", harbor.replace("/applications/", "")));
+
+        assertThat(body("/plan")).contains("A typical company: 30 days", "for your Harbor Lights onsite.");
+    }
+
+    @Test
+    void theCalendarHasEveryDate() throws Exception {
+        String google = apply("Google");
+        move(google, "onsite");
+        send(
+                google,
+                Map.of(
+                        "company", "Google",
+                        "next", "interview",
+                        "date", in(3).toString(),
+                        "time", "10:30",
+                        "what", "Four rounds"));
+        apply("Stripe");
+
+        assertThat(body("/applications.ics"))
+                .contains(
+                        "SUMMARY:Google onsite",
+                        "DESCRIPTION:Four rounds",
+                        "T103000\r\nDURATION:PT1H",
+                        "SUMMARY:Check in with Stripe",
+                        "DTSTART;VALUE=DATE:20261116");
+    }
+
+    @Test
+    void thePlansInterviewKeepsItsUidWhenItMoves() throws Exception {
+        for (int edit = 1; edit <= 3; edit++) {
+            send("/plan", Map.of("date", in(10 + edit).toString(), "hours", "2"));
+
+            assertThat(body("/plan.ics")).contains("UID:onsite-interview-" + in(11), "SEQUENCE:" + edit);
+        }
+    }
+
+    @Test
+    void emailThatCanWaitIsNotTheNextStep() throws Exception {
+        String stripe = apply("Stripe");
+        assertThat(body(stripe)).contains("Check in with Stripe").doesNotContain("Write the email");
+
+        clock.pass(Duration.ofDays(7));
+
+        assertThat(body(stripe)).contains("Write the email");
+    }
+
+    @Test
+    void onlyWhatTheApplicationCouldTellIsAskedFor() throws Exception {
+        String stripe = apply("Stripe");
+        assertThat(body(stripe + "/write/status")).contains("Add what you know");
+
+        send(stripe, Map.of("company", "Stripe", "contact", "Maya Chen"));
+
+        assertThat(body(stripe + "/write/status"))
+                .contains("Hi Maya", "How do you sign your emails?")
+                .doesNotContain("Add what you know");
+    }
+
+    @Test
+    void anEmailIsSignedOnceAndForAll() throws Exception {
+        String stripe = apply("Stripe");
+        assertThat(body(stripe + "/write/status")).contains("[your name]");
+
+        send(stripe + "/write/status/signature", Map.of("name", "Ada"));
+
+        assertThat(body(apply("Meta") + "/write/status")).contains("Best,\nAda");
+        assertThat(api.get(stripe + "/write/poem").statusCode()).isEqualTo(404);
+    }
+
+    @Test
+    void fixedDatesComeBeforeChoresWithTheirTime() throws Exception {
+        for (String company : List.of("A", "B", "C", "D", "E", "F", "G")) {
+            send("/applications", Map.of("company", company, "on", in(-9).toString()));
+        }
+        String meta = apply("Meta");
+        send(
+                meta,
+                Map.of(
+                        "company",
+                        "Meta",
+                        "next",
+                        "interview",
+                        "date",
+                        "Nov 13",
+                        "time",
+                        "9.30",
+                        "next2",
+                        "interview",
+                        "date2",
+                        "tomorrow",
+                        "time2",
+                        "2pm"));
+        move(meta, "screen");
+
+        assertThat(body("/applications"))
+                .containsSubsequence(
+                        "Tomorrow, 14:00", "Meta phone screen", "<b>Meta</b>", "Tomorrow, 14:00", "Fri, Nov 13, 09:30");
+        assertThat(body("/today")).containsSubsequence("Tomorrow, 14:00", "Fri, Nov 13, 09:30", "Check in with A");
+        assertThat(body("/plan")).contains("Tomorrow, 14:00");
+        assertThat(body("/applications.ics").lines())
+                .filteredOn("TRANSP:OPAQUE"::equals)
+                .hasSize(2);
+
+        date(meta, "Meta", "interview", 0);
+        assertThat(body("/today")).contains("id=\"next\">Meta phone screen<");
+    }
+
+    @Test
+    void unclearDatesAreAskedAboutAndNothingElseIsLost() throws Exception {
+        var added = api.form("/applications", Map.of("company", "Acme", "role", "SRE", "on", "120326"));
+        assertThat(added.statusCode()).isEqualTo(422);
+        assertThat(added.body()).contains("value=\"Acme\"", "value=\"SRE\"", "value=\"120326\"");
+
+        String acme = apply("Acme");
+        assertThat(api.form(acme, Map.of("company", "Acme", "next", "interview", "date", "Nov 6"))
+                        .body())
+                .contains("name=\"date-means\"", "value=\"2026-11-06\"");
+        assertThat(api.form(acme, Map.of("company", "Acme", "what", "Call Dana"))
+                        .body())
+                .contains("Choose what happens", "Call Dana");
+        send(acme, Map.of("company", "Acme", "notes", "Très long. ".repeat(8_000) + "The end"));
+        assertThat(body(acme)).contains("The end</textarea>");
+    }
+
+    @Test
+    void twoRolesAtOneCompanyCanBeToldApart() throws Exception {
+        apply("Google");
+        send("/applications", Map.of("company", "Google", "role", "Backend", "link", "example.com/jobs/1"));
+        clock.pass(Duration.ofDays(8));
+
+        assertThat(body("/today")).contains("Check in with Google (SRE)", "Check in with Google (Backend)");
+        assertThat(body("/applications")).contains("<b>Google</b><span>SRE</span>");
+        assertThat(api.form("/applications", Map.of("company", "X", "link", "javascript:alert(1)"))
+                        .statusCode())
+                .isEqualTo(422);
+    }
+
+    @Test
+    void aCalendarIsTrueOnEachDayAndFoldsByOctets() throws Exception {
+        String company = "東京😀".repeat(20);
+        String offer = apply(company);
+        move(offer, "offer");
+        date(offer, company, "answer", 1);
+
+        String calendar = body("/applications.ics");
+
+        assertThat(calendar.lines()).allMatch(line -> line.getBytes(StandardCharsets.UTF_8).length <= 75);
+        assertThat(calendar.replace("\r\n ", "")).contains(company, "They want an answer today.", "TRANSP:TRANSPARENT");
+    }
+
+    @Test
+    void aPreviewAddsNothingAndOnlyWhatItShowedIsAdded() throws Exception {
+        String table = "Company,Status\nAcme,Wishlist\n";
+        String preview = api.form("/applications/import", Map.of("table", table, "preview", "1"))
+                .body();
+        String seen = preview.replaceFirst("(?s).*name=\"add\" value=\"(\\w+)\".*", "$1");
+
+        assertThat(api.form("/applications/import", Map.of("table", table + "Meta,Offer", "add", seen))
+                        .body())
+                .contains("Nothing was added yet");
+        assertThat(body("/applications")).doesNotContain("Acme");
+
+        assertThat(api.form("/applications/import", Map.of("table", table, "add", seen))
+                        .body())
+                .contains("Added 1 saved job.");
+        assertThat(column("saved")).containsExactly("Acme");
+        assertThat(body("/applications")).contains("Apply to Acme").doesNotContain("1 open application");
+    }
+
+    @Test
+    void thePagesForImportsStateTheirLimitsAndTakeCards() throws Exception {
+        assertThat(body("/applications/import")).contains("Up to 5 MB and 100,000 rows");
+        for (String large : List.of("x".repeat(5_000_001), ",".repeat(5_300_000))) {
+            assertThat(api.form("/applications/import", Map.of("table", large)).body())
+                    .contains("larger than 5 MB, the limit for a table");
+        }
+        assertThat(body("/import")).contains("up to 2 GB", "up to 10,000 cards");
+        assertThat(api.post("/import", "#separator:tab\nWhy?\tBecause.").body()).contains("Added 1 card.");
+        assertThat(body("/cards")).contains("Why?");
+    }
+
+    @Test
+    void noDownloadHasAPathOfThisMachine() throws Exception {
+        date(apply("Acme"), "Acme", "interview", 3);
+        for (String download : List.of("/export.json", "/applications.ics")) {
+            assertThat(body(download))
+                    .contains("Acme")
+                    .doesNotContain(
+                            home.toString(), Path.of("").toAbsolutePath().toString());
+        }
+    }
+
+    @Test
+    void aPastedTableIsAddedOnceOrKeptWithItsMistakes() throws Exception {
+        String table = "Company\tStatus\tDate applied\nAcme\tOn-site\tOct 5\nStripe\t\t11/03/2026\n";
+
+        var refused = api.form("/applications/import", Map.of("table", table));
+        assertThat(refused.statusCode()).isEqualTo(422);
+        assertThat(refused.body()).contains("Line 3, Date applied: ", table);
+        assertThat(column("onsite")).isEmpty();
+
+        var fields = Map.of("table", table, "order", "mdy");
+        assertThat(api.form("/applications/import", fields).body()).contains("Added 2 applications.");
+        assertThat(api.form("/applications/import", fields).body()).contains("not changed: Acme, Stripe.");
+        assertThat(column("onsite")).containsExactly("Acme");
+        assertThat(body("/applications")).contains("You applied on November 3.");
+    }
+}

@@ -1,0 +1,386 @@
+package onsite.app.career.stories;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import onsite.app.ApiClient;
+import onsite.app.PastedReadings;
+import onsite.app.RecordedVersion;
+import onsite.app.Server;
+import onsite.app.TestContext;
+import onsite.app.interview.reading.ScriptedReader;
+import onsite.app.platform.store.JournalEntryKind;
+import onsite.app.platform.store.PracticeEntry;
+import onsite.app.platform.store.Store;
+import onsite.app.platform.store.Transcript;
+import onsite.career.story.Story;
+import onsite.coach.memory.Rating;
+import onsite.coach.memory.StudyDay;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.Slug;
+import onsite.localmodels.speech.SpeechTranscript;
+import onsite.localmodels.speech.TimeRange;
+import onsite.localmodels.speech.Utterance;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Candidates write stories, see which are missing, and practice telling them.
+@Tag("slow")
+@Timeout(120)
+class StoriesTest {
+    private static final Pattern NEW = Pattern.compile("action=\"(/stories/[0-9a-z]{26})\"");
+    private static final Map<String, String> STALE_PRICES = Map.of(
+            "title", "Stale prices",
+            "situation", "Carts showed yesterday's prices.",
+            "task", "I was on call.",
+            "action", "We gave every price a version. We tested it in one store.",
+            "result", "The calls stopped.",
+            "answers", "ownership");
+
+    @TempDir
+    private static Path home;
+
+    private static Server server;
+    private static ApiClient api;
+
+    @BeforeAll
+    static void start() {
+        server = Server.start(TestContext.of(home, System.err), 0);
+        api = new ApiClient(server.address());
+    }
+
+    @AfterAll
+    static void stop() {
+        server.close();
+    }
+
+    @BeforeEach
+    void removeStories() {
+        try (Store store = Store.open(home.resolve("onsite.db"))) {
+            store.journal()
+                    .entries(JournalEntryKind.STORY)
+                    .current()
+                    .forEach(saved ->
+                            store.journal().entries(JournalEntryKind.STORY).remove(saved.id(), Instant.now()));
+        }
+    }
+
+    private String write(Map<String, String> fields) throws Exception {
+        Matcher form = NEW.matcher(api.get("/stories/new").body());
+        assertThat(form.find()).isTrue();
+        HttpResponse<String> saved = api.form(form.group(1), fields);
+        assertThat(saved.statusCode()).as(saved.body()).isEqualTo(303);
+        return form.group(1).replace("/stories/", "");
+    }
+
+    private static Map<String, String> with(String field, String value) {
+        var fields = new HashMap<>(STALE_PRICES);
+        fields.put(field, value);
+        return fields;
+    }
+
+    @Test
+    void anEmptyPageShowsAnExampleAndWhatToWriteFirst() throws Exception {
+        assertThat(api.get("/stories").body())
+                .contains(
+                        "Start here",
+                        "/stories/new?question=",
+                        "What a good story sounds like",
+                        "Amazon’s principles",
+                        "Think Big",
+                        "What you need stories for")
+                .doesNotContain("class=\"fix\"");
+    }
+
+    @Test
+    void aStoryShowsWhatToFixAndFillsItsGap() throws Exception {
+        String id = write(STALE_PRICES);
+
+        assertThat(api.get("/stories?open=" + id).body())
+                .contains(
+                        "Stale prices",
+                        "24 gaps left",
+                        "1 unread, 15 gaps<",
+                        "<mark>We</mark> gave every price",
+                        "Can you add a number",
+                        "3 things to fix");
+    }
+
+    private static String bank() throws Exception {
+        return RecordedVersion.readable(api.get("/stories").body());
+    }
+
+    @Test
+    void onlyAReaderMakesAStoryGoodAndOnlyUntilItChanges() throws Exception {
+        var readings = new PastedReadings(api);
+        String id = write(STALE_PRICES);
+        assertThat(bank())
+                .contains("Nobody has read this story yet.", "Ownership Stale prices Not read yet", "all of them")
+                .doesNotContain("Good story");
+        assertThat(readings.request("story/" + id)).contains("value-ownership").doesNotContain("Stale prices");
+
+        readings.read("story/" + id, ScriptedReader.CONVINCED);
+        api.form("/stories/" + id, with("title", "Old prices"));
+        assertThat(bank())
+                .contains("Ownership Old prices Good story", "1 good, 15 gaps", "Strong yes")
+                .containsPattern("without a good story: Customer Obsession; (?!Ownership)");
+
+        api.form("/stories/" + id, with("result", "The calls went on."));
+        assertThat(bank()).contains("Not read yet").doesNotContain("Good story", "Strong yes");
+        readings.read("story/" + id, ScriptedReader.missing("value-ownership"));
+        assertThat(bank()).contains("Ownership Stale prices Doesn’t show this", "1 weak, 15 gaps");
+
+        api.form("/stories/" + id, with("action", "I thought it was stupid, so I stopped helping."));
+        readings.read("story/" + id, ScriptedReader.flagging("withdrawal"));
+        assertThat(bank()).contains("Ownership Stale prices No yes yet", "Red flag", "Strong no");
+
+        api.form("/stories/" + id + "/remove", Map.of());
+        assertThat(api.get("/read/story/" + id).statusCode()).isEqualTo(404);
+    }
+
+    @Test
+    void aStoryWithoutTopicsCanGetAYesAndOneWithoutWordsCoversNothing() throws Exception {
+        String id = write(with("answers", ""));
+        String blank = write(Map.of("title", "Later", "answers", "ownership"));
+        var readings = new PastedReadings(api);
+
+        assertThat(readings.request("story/" + id)).contains("affected how it ended");
+        readings.read("story/" + id, ScriptedReader.CONVINCED);
+
+        assertThat(bank()).contains("Strong yes", "25 gaps left", "Ownership Later Write a story");
+        assertThat(api.get("/read/story/" + blank).statusCode()).isEqualTo(404);
+    }
+
+    /// Stores a transcript of one sentence.
+    private static void say(String subject, Instant began, String words) {
+        var time = new TimeRange(0, 900);
+        var speech = new SpeechTranscript(List.of(time), List.of(new Utterance(time, words)));
+        try (Store store = Store.open(home.resolve("onsite.db"))) {
+            store.journal()
+                    .transcripts()
+                    .put(
+                            subject,
+                            new Transcript(began, Transcript.State.DONE, List.of(time), speech, List.of(), List.of()),
+                            began);
+        }
+    }
+
+    @Test
+    void aRehearsalIsReadThroughItsTranscript() throws Exception {
+        Instant began = Instant.now();
+        for (String subject : List.of("question:made-a-mistake", "story:" + write(STALE_PRICES))) {
+            String key = "rehearsal/" + subject + ":" + began.toEpochMilli();
+            say(subject, began, "Zanzibar broke my build twice.");
+            assertThat(api.get("/transcripts/" + subject + "/summary").body()).contains("/read/" + key);
+
+            new PastedReadings(api).read(key, ScriptedReader.CONVINCED);
+            assertThat(api.get("/transcripts/" + subject).body()).contains("Strong yes", "<mark>Zanzibar");
+
+            api.form("/transcripts/" + subject + "/delete", Map.of());
+            assertThat(api.get("/export.json").body()).doesNotContain("Zanzibar");
+            assertThat(api.get("/read/" + key).statusCode()).isEqualTo(404);
+        }
+    }
+
+    @Test
+    void aSpokenRoundKeepsItsVoteWhenItsTranscriptIsDeleted() throws Exception {
+        String session = api.form("/mocks/single", Map.of("type", "behavioral"))
+                .headers()
+                .firstValue("Location")
+                .orElseThrow()
+                .replace(server.address(), "");
+        String round = session.replaceFirst(".*/", "");
+        say(round, Instant.now(), "Timbuktu was a stupid project.");
+        api.form(session + "/end", Map.of());
+        api.form(session + "/predict", Map.of("guess", "yes"));
+        String followUps = api.get("/read/round/" + round).body();
+        Matcher version = Pattern.compile("name=\"version\" value=\"(\\w+)").matcher(followUps);
+        if (version.find()) { // for the questions that it never got to
+            api.form("/read/round/" + round + "/follow-ups", Map.of("version", version.group(1)));
+        }
+        new PastedReadings(api).read("round/" + round, ScriptedReader.flagging("contempt"));
+        assertThat(api.get(session).body()).contains("Strong no", "Timbuktu");
+
+        api.form("/transcripts/" + round + "/delete", Map.of());
+
+        assertThat(api.get(session).body()).contains("Strong no").doesNotContain("Timbuktu", "Ask a friend to check");
+        assertThat(api.get("/export.json").body()).doesNotContain("Timbuktu");
+    }
+
+    @Test
+    void aGapLeadsToAFormThatKnowsTheQuestion() throws Exception {
+        assertThat(api.get("/stories/new?question=made-a-mistake").body())
+                .contains("Tell me about a time you made a mistake")
+                .containsPattern("value=\"made-a-mistake\" checked");
+        assertThat(api.get("/stories/new?question=tenfold").body())
+                .containsPattern("value=\"think-big\" checked")
+                .contains("name=\"answers\" value=\"tenfold\"");
+    }
+
+    @Test
+    void aMistakeInTheFormLosesNothing() throws Exception {
+        Matcher form = NEW.matcher(api.get("/stories/new").body());
+        assertThat(form.find()).isTrue();
+
+        HttpResponse<String> refused = api.form(form.group(1), with("title", " "));
+
+        assertThat(refused.statusCode()).isEqualTo(422);
+        assertThat(refused.body())
+                .contains("Give your story a name", "We gave every price a version.")
+                .containsPattern("value=\"ownership\" checked");
+        assertThat(api.get("/stories").body()).contains("What you need stories for");
+    }
+
+    @Test
+    void savingTwiceKeepsOneStoryAndDeletingCanBeUndone() throws Exception {
+        String id = write(STALE_PRICES);
+        api.form("/stories/" + id, with("title", "Old prices"));
+        assertThat(api.get("/stories").body()).contains("Old prices").doesNotContain("Stale");
+
+        HttpResponse<String> removed = api.form("/stories/" + id + "/remove", Map.of());
+        String after = removed.headers().firstValue("Location").orElseThrow();
+        assertThat(api.get(after.replace(server.address(), "")).body())
+                .contains("You deleted “Old prices”.", "What you need stories for");
+        assertThat(api.get("/story/" + id).statusCode()).isEqualTo(404);
+
+        api.form("/stories/" + id + "/restore", Map.of());
+        assertThat(api.get("/stories").body()).contains("Old prices", "24 gaps left");
+    }
+
+    @Test
+    void principlesAreThoseOfTheCandidatesCompany() throws Exception {
+        String date =
+                StudyDay.of(Instant.now(), ZoneId.systemDefault()).plusWeeks(8).toString();
+        api.form("/plan", Map.of("company", "google", "date", date, "hours", "2", "level", "senior"));
+
+        assertThat(api.get("/stories").body())
+                .contains("Google’s principles", "Growth and humility")
+                .doesNotContain("Think Big");
+        String id = write(STALE_PRICES);
+        assertThat(api.get("/stories/" + id).body()).contains("type=\"hidden\" name=\"answers\" value=\"ownership\"");
+
+        api.form("/plan", Map.of("date", date, "hours", "2", "level", "senior"));
+        assertThat(api.get("/stories").body()).contains("Amazon’s principles");
+    }
+
+    @Test
+    void tellingAStoryIsPracticeLikeAnyOther() throws Exception {
+        String id = write(STALE_PRICES);
+        HttpResponse<String> page = api.get("/story/" + id);
+        assertThat(page.body()).contains("Tell me about a time you put “Ownership” into practice.", "Record my voice");
+        assertThat(page.headers().firstValue("Permissions-Policy"))
+                .contains("camera=(), geolocation=(), microphone=(self)");
+        assertThat(api.get("/stories").headers().firstValue("Permissions-Policy"))
+                .contains("camera=(), geolocation=(), microphone=()");
+
+        api.form("/story/" + id + "/done", Map.of("rating", "3", "minutes", "2", "times", "0"));
+
+        assertThat(api.get("/story/" + id).body()).contains("Done once");
+        assertThat(api.get("/questions").body()).contains("Your stories", "/story/" + id);
+        assertThat(api.get("/search?q=yesterday").body()).contains("/story/" + id);
+        String date =
+                StudyDay.of(Instant.now(), ZoneId.systemDefault()).plusWeeks(8).toString();
+        api.form("/plan", Map.of("date", date, "hours", "2", "level", "senior"));
+        assertThat(api.get("/plan").body()).contains("/story/" + id);
+    }
+
+    @Test
+    void aRandomQuestionOpensWithAClockAndTheCandidatesStories() throws Exception {
+        write(STALE_PRICES);
+
+        String question =
+                api.get("/stories/ask").headers().firstValue("Location").orElseThrow();
+
+        assertThat(api.get(question).body())
+                .contains("Tell me about", "data-seconds=\"120\"", "Stale prices", "I was on call.");
+    }
+
+    @Test
+    void storiesThatFitAQuestionComeFirst() throws Exception {
+        write(STALE_PRICES);
+        write(Map.of("title", "Dropped table", "answers", "made-a-mistake"));
+
+        assertThat(api.get("/questions/made-a-mistake").body())
+                .containsSubsequence("Dropped table", "Fits this question", "Stale prices")
+                .containsOnlyOnce("Fits this question");
+        assertThat(api.get("/questions/lost-increments").body()).doesNotContain("Stale prices");
+    }
+
+    @Test
+    void aStoryComesBackWhenItsTimeHasCome() throws Exception {
+        String id = write(STALE_PRICES);
+        try (Store store = Store.open(home.resolve("onsite.db"))) {
+            Instant before = Instant.now().minus(Duration.ofDays(20));
+            store.journal()
+                    .done()
+                    .add(PracticeEntry.rated(ExerciseId.of("story:" + id), Rating.GOOD, Duration.ofMinutes(2), before));
+        }
+        write(with("title", "A newer story"));
+
+        assertThat(api.get("/stories").body())
+                .containsPattern("id=\"story\" open>\\s*<summary><h2[^>]*>Stale prices</h2>")
+                .contains("Done once, due now");
+    }
+
+    @Test
+    void aStoryChangedInAnotherTabIsNotReplacedUnseen() throws Exception {
+        String id = write(STALE_PRICES);
+        Map<String, String> old = with("seen", seen(id));
+        api.form("/stories/" + id, with("result", "Calls fell by 90%."));
+
+        old.put("task", "I owned the cache.");
+        HttpResponse<String> refused = api.form("/stories/" + id, old);
+
+        assertThat(refused.statusCode()).isEqualTo(422);
+        assertThat(refused.body()).contains("You changed this in another tab", "I owned the cache.");
+        assertThat(api.get("/stories?open=" + id).body()).contains("Calls fell by 90%.");
+
+        old.put("seen", seen(id));
+        assertThat(api.form("/stories/" + id, old).statusCode()).isEqualTo(303);
+        assertThat(api.get("/stories?open=" + id).body()).contains("I owned the cache.");
+    }
+
+    private static String seen(String id) throws Exception {
+        Matcher seen = Pattern.compile("name=\"seen\" value=\"([0-9]+)\"")
+                .matcher(api.get("/stories/" + id).body());
+        assertThat(seen.find()).isTrue();
+        return seen.group(1);
+    }
+
+    @Test
+    void aMockRoundSaysWhichStoryFits() throws Exception {
+        HttpResponse<String> began = api.form("/mocks/single", Map.of("type", "behavioral"));
+        String session = began.headers().firstValue("Location").orElseThrow().replace(server.address(), "");
+        assertThat(api.get(session).body()).doesNotContain("your stories");
+        api.form(session + "/end", Map.of());
+        api.form(session + "/predict", Map.of("guess", "yes"));
+        assertThat(api.get(session).body()).contains("saved a story for this question yet.");
+
+        var questions =
+                TestContext.of(home, System.err).loadContent().interview().questions().questions().keySet().stream()
+                        .map(Slug::text)
+                        .collect(Collectors.toCollection(TreeSet::new));
+        try (Store store = Store.open(home.resolve("onsite.db"))) {
+            store.journal()
+                    .entries(JournalEntryKind.STORY)
+                    .put("forall", new Story("For all", Map.of(), "", questions), Instant.now());
+        }
+        assertThat(api.get(session).body()).contains("Your stories for this question: “For all”.");
+    }
+}

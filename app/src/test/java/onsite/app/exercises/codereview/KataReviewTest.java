@@ -1,0 +1,94 @@
+package onsite.app.exercises.codereview;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import onsite.app.ApiClient;
+import onsite.app.Server;
+import onsite.app.TestContext;
+import onsite.app.platform.store.JournalEntryKind;
+import onsite.app.platform.store.SessionEventLog.StoredEvent;
+import onsite.app.platform.store.SessionEventLog.StoredSession;
+import onsite.app.platform.store.Store;
+import onsite.app.platform.store.SubmissionId;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A review of concurrent classes, in which only a fix proves that one can break.
+@Tag("slow")
+final class KataReviewTest {
+    private static final String BROKEN = """
+            final class HitCounter {
+                private int hits;
+                void hit() { hits++; }
+                synchronized int total() { return hits; }
+            }
+            """;
+    private static final String RIGHT = BROKEN.replace("void hit", "synchronized void hit");
+    private static final SubmissionId ID = SubmissionId.next(Instant.EPOCH, new Random(1));
+    private static final String ROUND = "/reviews/threads/" + ID.text();
+
+    @TempDir
+    private Path home;
+
+    private void begin(String... programs) {
+        Instant now = Instant.now();
+        var said = new ArrayList<>(List.of(new StoredEvent(Map.of("do", "begin", "slug", "threads"), now)));
+        for (String source : programs) {
+            String flaw = source.equals(RIGHT) ? "none" : "wrong";
+            said.add(new StoredEvent(
+                    Map.of(
+                            "do",
+                            "program",
+                            "exercise",
+                            "kata:hit-counter",
+                            "language",
+                            "java",
+                            "source",
+                            source,
+                            "flaw",
+                            flaw),
+                    now));
+        }
+        try (Store store = Store.open(home.resolve("onsite.db"))) {
+            store.journal().sessionEvents(JournalEntryKind.CODE_REVIEW).begin(new StoredSession(ID, said));
+        }
+    }
+
+    private static String send(ApiClient api, int number, String move, String field, String value) throws Exception {
+        var response = api.form(ROUND + "/" + move, Map.of("number", "" + number, field, value));
+        var next = response.headers().firstValue("Location");
+        return (next.isPresent() ? api.get(next.get()) : response).body();
+    }
+
+    @Test
+    void aGuessIsNoCatchButAFixIs() throws Exception {
+        begin(BROKEN, BROKEN, RIGHT);
+        var context = TestContext.of(home, System.err);
+        try (Server server = Server.start(context, 0)) {
+            var api = new ApiClient(server.address());
+
+            assertThat(send(api, 0, "answer", "claim", "wrong"))
+                    .contains("Right hunch, but no proof", "class=\"evidence\"");
+            send(api, 0, "next", "text", "");
+
+            assertThat(send(api, 1, "repair", "text", BROKEN)).contains("changed the code yet");
+            assertThat(send(api, 1, "repair", "text", BROKEN.replace("private", "volatile")))
+                    .contains("Your version fails a test.", "volatile int hits")
+                    .doesNotContain("Lost update", "class=\"evidence\"");
+            assertThat(send(api, 1, "repair", "text", RIGHT))
+                    .contains("You caught it", "Your fix", "class=\"evidence\"");
+            send(api, 1, "next", "text", "");
+
+            assertThat(send(api, 2, "repair", "text", RIGHT.replace("private", "volatile")))
+                    .contains("It was right");
+            assertThat(send(api, 2, "next", "text", "")).contains("1 of 3 right", "Your repair changed 1 line.");
+        }
+    }
+}

@@ -1,0 +1,235 @@
+package onsite.app.exercises.objectdesign;
+
+import static onsite.app.ApiClient.json;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import onsite.app.ApiClient;
+import onsite.app.Ran;
+import onsite.app.Server;
+import onsite.app.TestContent;
+import onsite.app.TestContext;
+import onsite.app.platform.command.CommandContext;
+import onsite.coach.memory.StudyDay;
+import onsite.exercise.Slug;
+import onsite.objectdesign.DesignStage;
+import onsite.objectdesign.ObjectDesign;
+import onsite.objectdesign.ObjectDesignCatalog;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Somebody works on the parking lot, from the first requirement to the last.
+@Tag("slow")
+@Timeout(300)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class ObjectDesignTest {
+    private static final String PAGE = "/object/parking-lot";
+    private static final ObjectDesign LOT = Objects.requireNonNull(
+            ObjectDesignCatalog.read(TestContent.FEW).designs().get(new Slug("parking-lot")));
+
+    @TempDir
+    private static Path home;
+
+    private static Server server;
+    private static ApiClient api;
+
+    @BeforeAll
+    static void start() {
+        server = Server.start(TestContext.of(home, System.err), 0);
+        api = new ApiClient(server.address());
+    }
+
+    @AfterAll
+    static void stop() {
+        server.close();
+    }
+
+    private static DesignStage stage(int number) {
+        return LOT.stages().get(number - 1);
+    }
+
+    /// @return the page of the submission
+    private static String submit(String id, Map<String, String> files, String verdict) throws Exception {
+        String body = new ObjectMapper().writeValueAsString(Map.of("problem", id, "language", "java", "files", files));
+        JsonNode judged = json(api.post("/api/v1/submissions", body));
+        assertThat(judged.at("/verdict").textValue()).as("%s", judged).isEqualTo(verdict);
+        return api.get(PAGE + "/submissions/" + judged.get("id").textValue()).body();
+    }
+
+    @Test
+    @Order(1)
+    void itBeginsWithTheFirstRequirement() throws Exception {
+        assertThat(api.get("/practice").body()).contains("Object-oriented design", "/practice/object");
+        assertThat(api.get("/practice/object").body()).contains(PAGE);
+        assertThat(api.get(PAGE + "?stage=3").body())
+                .contains("Design a parking garage", "class ParkingLot implements Garage")
+                .doesNotContain("charge by the hour");
+    }
+
+    @Test
+    @Order(2)
+    void answersAndHintsComeOneAtATime() throws Exception {
+        assertThat(api.get(PAGE).body())
+                .contains("/clarifications/0?stage=1", "Show hint 1")
+                .doesNotContain("one list of spots");
+        api.form(PAGE + "/clarifications/0?stage=1", Map.of());
+        api.form(PAGE + "/hints/0?stage=1", Map.of());
+
+        assertThat(api.get(PAGE).body())
+                .contains("one list of spots", "/clarifications/1?stage=1", "1 of 4 shown")
+                .doesNotContain("Which class should know", "/clarifications/0?");
+        assertThat(api.form(PAGE + "/hints/3?stage=1", Map.of()).statusCode()).isEqualTo(404);
+    }
+
+    @Test
+    @Order(10)
+    void hintsAreWordedForTheLanguageInTheEditor() throws Exception {
+        api.form(PAGE + "/hints/0?stage=1", Map.of());
+        api.form(PAGE + "/hints/1?stage=1", Map.of());
+
+        assertThat(api.get(PAGE + "?stage=1&language=go").body())
+                .contains("Which type should know", "/hints/2?stage=1&amp;language=go")
+                .doesNotContain("Which class should know", "an enum instead of subclasses");
+        assertThat(api.get(PAGE + "?stage=1&language=java").body()).contains("Which class should know");
+    }
+
+    @Test
+    @Order(3)
+    void aFailureIsToldAsAStory() throws Exception {
+        DesignStage.Wrong wrong = stage(1).wrong().getFirst();
+
+        assertThat(submit("object:parking-lot-stage-1", wrong.files(), "WA"))
+                .contains("After car A parks, van B is refused.", "14 of 16", "Expected", "Yours");
+        var broken = new TreeMap<>(stage(1).reference());
+        broken.put("Spots.java", "class Spots { nonsense }");
+        assertThat(submit("object:parking-lot-stage-1", broken, "CE")).contains("Spots.java, line 1");
+        var clashing = new TreeMap<>(stage(1).reference());
+        clashing.put("Size.java", "class Size {}");
+        assertThat(submit("object:parking-lot-stage-1", clashing, "CE"))
+                .contains("Size.java belongs to the interviewer");
+    }
+
+    @Test
+    @Order(4)
+    void aPassedStageChangesTheRequirement() throws Exception {
+        var run = Map.of("problem", "object:parking-lot-stage-1", "language", "java", "files", stage(1).reference());
+        JsonNode samples = json(api.post("/api/v1/runs", new ObjectMapper().writeValueAsString(run)));
+        assertThat(api.get(PAGE + "/submissions/" + samples.get("id").textValue())
+                        .body())
+                .contains("Samples passed")
+                .doesNotContain("Stage 1 passed", "Start stage 2");
+
+        assertThat(submit("object:parking-lot-stage-1", stage(1).reference(), "AC"))
+                .contains("Stage 1 passed", "charge by the hour", "Start stage 2");
+
+        assertThat(api.get(PAGE).body()).contains("charge by the hour", "class Spots");
+        assertThat(api.get("/submissions").body()).contains("Parking lot, stage 1");
+        assertThat(submit("object:parking-lot-stage-2", stage(2).tangled(), "AC"))
+                .contains("Stage 2 passed", "A good design", "Changes in ParkingLot.java")
+                .contains("statements of your old code", "Formatting and comments");
+    }
+
+    @Test
+    @Order(5)
+    void whatPassedBeforeAndFailsNowIsNamed() throws Exception {
+        var files = new TreeMap<>(stage(3).reference());
+        files.putAll(Map.of("Spots.java", stage(1).wrong().getFirst().files().get("Spots.java")));
+
+        assertThat(submit("object:parking-lot-stage-3", files, "WA"))
+                .contains("Passed in stage 2, fails now", "A car leaves the large spot to the van");
+    }
+
+    @Test
+    @Order(6)
+    void theDesignIsReviewedBelowTheVerdict() throws Exception {
+        String page = submit("object:parking-lot-stage-3", stage(3).tangled(), "AC");
+
+        assertThat(page.substring(page.indexOf("Stage 3 passed")))
+                .contains("Design review", "Open–closed principle", "A new Size changes")
+                .contains("data-file=\"ParkingLot.java\" data-line=\"13\"");
+        assertThat(submit("object:parking-lot-stage-3", stage(3).reference(), "AC"))
+                .doesNotContain("Design review");
+    }
+
+    @Test
+    @Order(7)
+    void theLastStageFinishesTheExercise() throws Exception {
+        assertThat(api.get(PAGE).body()).doesNotContain("What a strong candidate says");
+        assertThat(submit("object:parking-lot", stage(4).reference(), "AC"))
+                .contains("All 4 stages passed", "Up next", "Compare solutions", "see this problem again");
+
+        assertThat(api.get(PAGE + "?stage=1").body())
+                .contains("What a strong candidate says", "A good design at stage 1");
+        assertThat(api.get("/practice/object").body()).contains("Done once");
+        for (String id : List.of("object:parking-lot-stage-4", "object:parking-lot-stage-9")) {
+            assertThat(api.post("/api/v1/submissions", ApiClient.body(id, "java", "class A {}"))
+                            .statusCode())
+                    .isEqualTo(404);
+        }
+    }
+
+    @Test
+    @Order(8)
+    void theRestOfOnsiteKnowsIt() throws Exception {
+        assertThat(api.get("/search?q=parking+garage").body()).contains(PAGE);
+        assertThat(api.get("/submissions").body()).contains("Parking lot, stage 2");
+        var target = Map.of(
+                "company",
+                "microsoft",
+                "level",
+                "senior",
+                "date",
+                StudyDay.of(Instant.now(), ZoneId.systemDefault()).plusDays(30).toString(),
+                "hours",
+                "3");
+        assertThat(api.form("/plan", target).statusCode()).isLessThan(400);
+        assertThat(api.get("/plan").body()).contains("/object/").doesNotContain("/questions/chess");
+        assertThat(api.get("/practice/object").body()).contains("Design interviews (Java only)");
+        assertThat(api.get("/object/chess").body()).contains("only available in Java");
+        assertThat(api.get(PAGE).body()).doesNotContain("only available in Java");
+    }
+
+    @Test
+    @Order(9)
+    void anExportTakesItAlong(@TempDir Path other) throws Exception {
+        Path file = other.resolve("onsite.json");
+
+        assertThat(run(home, "export", file.toString()).err()).startsWith("Wrote");
+        assertThat(run(other, "import", file.toString()).toString()).contains("Added");
+
+        CommandContext context = TestContext.of(other, System.err);
+        try (Server copy = Server.start(context, 0)) {
+            var there = new ApiClient(copy.address());
+            assertThat(there.get("/practice/object").body()).contains("Done once");
+            assertThat(there.get(PAGE).body()).contains("What a strong candidate says");
+        }
+    }
+
+    private static Ran run(Path folder, String... words) {
+        return Ran.of(
+                Map.of("ONSITE_HOME", folder.toString()),
+                folder,
+                TestContent.FEW,
+                Optional.empty(),
+                Clock.systemUTC(),
+                port -> port,
+                words);
+    }
+}

@@ -1,0 +1,539 @@
+package onsite.app.exercises.systemdesign;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.Random;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import onsite.app.ApiClient;
+import onsite.app.FeatureRegistry;
+import onsite.app.PastedReadings;
+import onsite.app.RecordedVersion;
+import onsite.app.Server;
+import onsite.app.TestContent;
+import onsite.app.interview.reading.ScriptedReader;
+import onsite.app.platform.command.CommandContext;
+import onsite.app.platform.rounds.MockEvent;
+import onsite.app.platform.rounds.MockEventCodec;
+import onsite.app.platform.rounds.MockRoundHistory;
+import onsite.app.platform.rounds.RoundPlan;
+import onsite.app.platform.store.JournalEntryKind;
+import onsite.app.platform.store.MockEventLog;
+import onsite.app.platform.store.SessionEventLog.StoredEvent;
+import onsite.app.platform.store.SessionEventLog.StoredSession;
+import onsite.app.platform.store.SessionId;
+import onsite.app.platform.store.Store;
+import onsite.app.platform.store.SubmissionId;
+import onsite.app.platform.terminal.Terminal;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.interview.RoundType;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// System design interviews and the simulator, through their forms.
+class DesignPagesTest {
+    private static final String SOUND = """
+            components:
+              web: {kind: service, machines: 2, calls: [links]}
+              links: {kind: database, machines: 2}
+            """;
+
+    @TempDir
+    private static Path home;
+
+    private static Server server;
+    private static ApiClient api;
+
+    @BeforeAll
+    static void start() throws Exception {
+        var context = new CommandContext(
+                Terminal.of(System.out, System.err, false, false, Map.of()),
+                Map.of("ONSITE_HOME", home.toString()),
+                home,
+                TestContent.FEW,
+                Optional.empty(),
+                Clock.systemUTC(),
+                FeatureRegistry.ALL);
+        server = Server.start(context, 0);
+        api = new ApiClient(server);
+    }
+
+    @AfterAll
+    static void stop() {
+        server.close();
+    }
+
+    private static String post(String path, Map<String, String> fields) throws Exception {
+        HttpResponse<String> response = api.form(path, fields);
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(303);
+        return response.headers().firstValue("Location").orElseThrow();
+    }
+
+    private static String page(String address) throws Exception {
+        return RecordedVersion.readable(api.get(address).body());
+    }
+
+    private static String begin() throws Exception {
+        String room = post("/design/url-shortener", Map.of("level", "junior"));
+        post(room + "/go", Map.of("step", "estimate"));
+        return room;
+    }
+
+    private static double links(String room) throws Exception {
+        Matcher links = Pattern.compile("([\\d,]+) new links a day").matcher(page(room));
+        assertThat(links.find()).isTrue();
+        return Double.parseDouble(links.group(1).replace(",", ""));
+    }
+
+    /// The key of the reading that a debrief links to.
+    private static String subject(String room) throws Exception {
+        Matcher link =
+                Pattern.compile("/read/(round/\\w+)").matcher(api.get(room).body());
+        assertThat(link.find()).isTrue();
+        return link.group(1);
+    }
+
+    @Test
+    void anOlderInterviewKeepsItsPointsAndVote() throws Exception {
+        SubmissionId id = SubmissionId.next(Instant.now(), new Random(1));
+        String room = "/design/news-feed/" + id.text();
+        post("/design/news-feed", Map.of());
+        try (Store store = Store.open(home.resolve("onsite.db"))) {
+            MockEventLog log = store.journal().sessions();
+            SessionId round = new MockRoundHistory(log)
+                    .about(ExerciseId.of("design:news-feed"))
+                    .getLast()
+                    .id();
+            MockEventCodec.append(log, round, new MockEvent.Opened(0, room), Instant.now());
+            MockEventCodec.append(
+                    log, round, new MockEvent.Scored(0, 3, "Nobody could follow.", Optional.empty()), Instant.now());
+            var events = Stream.of(
+                            Map.of("do", "begin", "design", "news-feed", "round", round.text()),
+                            Map.of("do", "say", "text", "asdf asdf"),
+                            Map.of("do", "end", "points", "3"),
+                            Map.of("do", "guess", "guess", "no"))
+                    .map(fields -> new StoredEvent(fields, Instant.now()))
+                    .toList();
+            store.journal().sessionEvents(JournalEntryKind.DESIGN_INTERVIEW).begin(new StoredSession(id, events));
+        }
+        assertThat(page(room))
+                .contains("Nobody could follow.", "Not enough to tell", "asdf asdf")
+                .doesNotContain("Get a reader", "Practice: how");
+        assertThat(page("/design/news-feed")).contains("3 of 20");
+    }
+
+    @Test
+    void eachInterviewHasItsOwnNumbersAndKeepsThem() throws Exception {
+        String first = begin();
+        double before = links(first);
+        double ratio = links(begin()) / before;
+        assertThat(Math.max(ratio, 1 / ratio)).isGreaterThan(2.99);
+        assertThat(links(first)).isEqualTo(before);
+    }
+
+    @Test
+    void whatWasMeasuredIsTheEvidenceOfAMockRoundAndARepairIsNot() throws Exception {
+        String room = begin();
+        post(room + "/estimate", Map.of("id", "requests", "text", links(room) + " * 101 / 86400 * 2"));
+        post(room + "/estimate", Map.of("id", "codes", "text", links(room) + " * 365 * 5"));
+        post(room + "/draw", Map.of("text", SOUND));
+        assertThat(page(room)).contains("$2,150").doesNotContain("Not yet:");
+        post(room + "/go", Map.of("step", "deep-dive"));
+        assertThat(page(room)).contains("Run it").doesNotContain("Question 1 of 6");
+        post(room + "/run", Map.of("errors", "0", "latency", "25"));
+        post(room + "/say", Map.of("text", "The other machine takes over.", "as", "explain"));
+        post(room + "/note", Map.of("api", "DELETE /everything"));
+        post(room + "/note", Map.of("data", "One Excel sheet"));
+        post(room + "/end", Map.of());
+        assertThat(page(room)).contains("Would they hire you?").doesNotContain("of 20");
+        assertThat(page("/mocks")).doesNotContain("of 20");
+        assertThat(page("/design/url-shortener")).doesNotContain("11 of 20");
+
+        post(room + "/guess", Map.of("guess", "strong-yes"));
+        post("/read/" + subject(room) + "/waive", Map.of());
+        assertThat(page("/mocks")).contains("11 of 20, no vote yet");
+        assertThat(page(room))
+                .contains(
+                        "11 of 20, no vote yet",
+                        "Even perfect answers couldn't make this a yes.",
+                        "You guessed strong yes.",
+                        "× 500 B × 1,825 =",
+                        "Fix my design");
+        assertThat(page("/design/url-shortener")).contains("11 of 20").doesNotContain("11 of 20:");
+
+        assertThat(post(room + "/choose", Map.of("id", "shard", "text", "I'm not sure")))
+                .endsWith("#practice");
+        assertThat(page(room)).contains("You chose “I'm not sure.”", "11 of 20, no vote yet");
+
+        var readings = new PastedReadings(api);
+        String subject = subject(room);
+        assertThat(readings.request(subject))
+                .contains("DELETE /everything", "One Excel sheet", "The other machine takes over.");
+        readings.read(subject, ScriptedReader.missing("errors", "store", "mechanism", "cost"));
+        assertThat(page(room))
+                .as("a junior needs none of these")
+                .contains("Tables and keys", "Deep dive: lost machine")
+                .doesNotContain("no vote yet");
+
+        String repair = post(room + "/fix", Map.of("dive", "hot-link"));
+        post(repair + "/end", Map.of());
+        assertThat(page(repair)).contains("A repair isn't graded", "Your design survived every fault.");
+        assertThat(page("/mocks")).doesNotContain(" of 20");
+    }
+
+    @Test
+    void aGuessedLoadGetsAQuestionAndItsDesignDoesntCount() throws Exception {
+        String room = begin();
+        long guess = Math.round(links(room) * 101 / 86_400 * 2 * 0.67);
+        post(room + "/estimate", Map.of("id", "requests", "text", guess + " * 1"));
+        post(room + "/go", Map.of("step", "design"));
+        assertThat(page(room)).contains("How did you get", "Done estimating");
+        post(room + "/go", Map.of("step", "design"));
+        post(room + "/draw", Map.of("text", SOUND));
+        post(room + "/end", Map.of());
+        post(room + "/guess", Map.of("guess", "yes"));
+        assertThat(page(room))
+                .contains("You guessed the load.", "Only your estimates count")
+                .doesNotContain("Fix my design");
+    }
+
+    @Test
+    void theCandidateSaysWhatAMessageIsUnlessAnAppDecides() throws Exception {
+        String room = post("/design/url-shortener", Map.of());
+        post(room + "/say", Map.of("text", "Links will expire at some point.", "as", "auto"));
+        assertThat(page(room)).contains("The interviewer is listening.").doesNotContain("five years");
+        post(room + "/say", Map.of("text", "Do links expire", "as", "ask"));
+        post(room + "/say", Map.of("text", "Cash?", "turn", "{\"facts\": [\"budget\"]}"));
+        post(room + "/say", Map.of("text", "I'd use Postgres.", "turn", """
+                {"probe": {"topic": "data", "quote": "use Postgres", "ask": "Why <b>that</b> one?"}}"""));
+        assertThat(api.get(post(room + "/remark", Map.of())).body())
+                .contains(
+                        "five years", "a month for servers.", "Interviewer (AI: your assistant)", "Why &lt;b&gt;that");
+    }
+
+    @Test
+    void aDesignWithAMistakeStaysOnTheBoard() throws Exception {
+        String room = begin();
+        post(room + "/estimate", Map.of("id", "requests", "text", links(room) + " * 101 / 86400 * 2"));
+        post(room + "/estimate", Map.of("id", "codes", "text", links(room) + " * 365 * 5"));
+        post(room + "/draw", Map.of("text", SOUND.replace("[links]", "[linsk]")));
+        post(room + "/go", Map.of("step", "deep-dive"));
+        assertThat(page(room)).contains("Line 2:", "linsk", "Done designing");
+    }
+
+    @Test
+    void theSimulatorKeepsWhatWasTypedAndNamesItsMistake() throws Exception {
+        String page = api.form("/simulator", Map.of("do", "run", "text", "load: {rate: 1000}\nentry: web\n" + SOUND))
+                .body();
+        assertThat(RecordedVersion.readable(page)).contains("Line 1: '1000' has no unit", "calls: [links]");
+    }
+
+    @Test
+    void everyExampleFitsOnTheSimulatorsPage() throws Exception {
+        var examples = Pattern.compile("/simulator\\?example=[a-z-]+")
+                .matcher(api.get("/simulator").body())
+                .results()
+                .toList();
+        assertThat(examples).isNotEmpty();
+        for (var example : examples) {
+            assertThat(api.get(example.group()).body())
+                    .contains("class=\"canvas\"")
+                    .doesNotContain("class=\"complaint\"");
+        }
+    }
+
+    @Test
+    void theClockShowsTheMinutesThatTheRoundListed() throws Exception {
+        SessionId round = SessionId.next(new Random(2));
+        RoundPlan plan = RoundPlan.single(RoundType.DESIGN, ExerciseId.of("design:url-shortener"), 60);
+        try (Store store = Store.open(home.resolve("onsite.db"))) {
+            MockEventCodec.append(store.journal().sessions(), round, plan.withRubrics(), Instant.now());
+        }
+
+        String room = post("/design/url-shortener?round=" + round.text(), Map.of());
+
+        assertThat(api.get(room).body()).contains("data-most=\"3600\"");
+    }
+
+    private static String say(String room, String text) throws Exception {
+        return say(room, Map.of("text", text));
+    }
+
+    /// The page from the candidate's message on.
+    private static String say(String room, Map<String, String> fields) throws Exception {
+        String page = api.get(post(room + "/say", fields)).body();
+        return RecordedVersion.readable(page.substring(page.lastIndexOf("id=\"said-")));
+    }
+
+    private static String drawn(String drawing) throws Exception {
+        String room = begin();
+        post(room + "/estimate", Map.of("id", "requests", "text", links(room) + " * 101 / 86400 * 2"));
+        post(room + "/estimate", Map.of("id", "codes", "text", links(room) + " * 365 * 5"));
+        return post(room + "/draw", Map.of("text", drawing));
+    }
+
+    @Test
+    void theInterviewerConversesWithoutAModel() throws Exception {
+        String room = post("/design/url-shortener", Map.of());
+        assertThat(say(room, "Do lynx perspire?")).doesNotContain("five years", "Do you mean");
+        say(
+                room,
+                Map.of(
+                        "text",
+                        "So people paste a URL, and we hand back a short one. That's the core of it. Do links expire?",
+                        "correct",
+                        "1"));
+        assertThat(page(room)).contains("five years").doesNotContain("lynx");
+        assertThat(say(room, "Sorry, say that again?")).contains("five years");
+        assertThat(api.form(room + "/say", Map.of("text", "Hi", "correct", "1")).statusCode())
+                .isEqualTo(409);
+        assertThat(say(room, "How much time do we have left?")).contains("minutes left");
+        assertThat(say(room, "How long do we have to keep links?")).contains("five years");
+        assertThat(say(room, "Should I start drawing?")).contains("size it first");
+        assertThat(say(room, "I'm stuck.")).contains("Would you like a hint?");
+        assertThat(say(room, "Yes, give me a hint.")).contains("how much traffic");
+        assertThat(api.form(room + "/observe", Map.of()).statusCode()).isEqualTo(204);
+    }
+
+    @Test
+    void aModelCannotApproveOfADrawingThatFails() throws Exception {
+        String room = drawn("components:\n  web: {kind: service, machines: 2}\n");
+        assertThat(say(
+                        room,
+                        Map.of("text", "Does this look right?", "turn", "{\"say\": \"Looks great.\", \"help\": 0}")))
+                .contains("How does your drawing meet")
+                .doesNotContain("Looks great.");
+        post(room + "/draw", Map.of("text", SOUND));
+        assertThat(say(room, "That's my design.")).contains("handles the peak");
+    }
+
+    @Test
+    void aSpokenExplanationGetsItsFollowUpOnceTheCandidateIsQuiet() throws Exception {
+        String room = drawn(SOUND);
+        post(room + "/go", Map.of("step", "deep-dive"));
+        post(room + "/run", Map.of("errors", "0", "latency", "25"));
+        assertThat(say(room, Map.of("text", "Requests wait for the other machine.", "spoken", "yes")))
+                .contains("is listening");
+        assertThat(page(post(room + "/observe", Map.of("quiet", "yes")))).doesNotContain("is listening");
+        assertThat(api.form(room + "/observe", Map.of("quiet", "yes")).statusCode())
+                .isEqualTo(204);
+    }
+
+    @Test
+    void anEstimateCountsWhetherItIsTypedInTheBoxOrSpoken() throws Exception {
+        String room = begin();
+        long links = Math.round(links(room));
+        say(room, Map.of("text", links + " a day times 101, over 86,400 seconds,", "spoken", "yes"));
+        say(room, Map.of("text", "times two for the peak.", "spoken", "yes"));
+        assertThat(page(post(room + "/observe", Map.of("quiet", "yes")))).contains("/s for “Requests at peak.”");
+        assertThat(say(room, "For storage, " + links + " times 500 bytes, times 365, times five."))
+                .contains("B for “Storage");
+        assertThat(page(post(room + "/go", Map.of("step", "design")))).contains("Now draw it.");
+    }
+
+    @Test
+    void theDebriefQuotesEachHelpAndAThirdHintRulesOutAYes() throws Exception {
+        String room = begin();
+        for (String fact : List.of(
+                "scope",
+                "links",
+                "clicks",
+                "peak",
+                "retention",
+                "size",
+                "code",
+                "guessing",
+                "alias",
+                "latency",
+                "failures",
+                "hot",
+                "editing",
+                "budget",
+                "regions",
+                "counts",
+                "abuse",
+                "duplicates",
+                "one-region")) {
+            say(room, Map.of("text", "And " + fact + "?", "as", "explain", "turn", "{\"facts\": [\"" + fact + "\"]}"));
+        }
+        double links = links(room);
+        post(room + "/estimate", Map.of("id", "requests", "text", links + " * 101 / 86400 * 2"));
+        post(room + "/estimate", Map.of("id", "codes", "text", links + " * 365 * 5"));
+        post(room + "/estimate", Map.of("id", "storage", "text", links + " * 500 B * 365 * 5"));
+        say(room, "Can I have a hint?");
+        post(room + "/draw", Map.of("text", SOUND));
+        help(room, "Look at the reads.", 1);
+        help(room, "Add a spare machine.", 2);
+        help(room, "Key the table by its code.", 2);
+        post(room + "/go", Map.of("step", "deep-dive"));
+        for (int dive = 0; dive < 4; dive++) {
+            if (page(room).contains("Predict it first.")) {
+                post(room + "/run", Map.of("errors", "0", "latency", "25"));
+            }
+            say(room, Map.of("text", "The other machine takes over.", "as", "explain"));
+            post(room + "/next", Map.of());
+        }
+        post(room + "/note", Map.of("api", "POST /links", "data", "links, by code"));
+        post(room + "/end", Map.of());
+        post(room + "/guess", Map.of("guess", "yes"));
+        new PastedReadings(api).read(subject(room), ScriptedReader.missing());
+
+        assertThat(page(room))
+                .contains(
+                        "Nudge, free Start with the requests in one day.",
+                        "Nudge, counted as a hint Look at the reads.",
+                        "Hint Add a spare machine.",
+                        "Hint Key the table by its code.",
+                        "You took 3 hints.",
+                        "No You guessed yes. To get a yes, you need to get by with at most two hints.");
+    }
+
+    private static void help(String room, String words, int level) throws Exception {
+        say(
+                room,
+                Map.of(
+                        "text",
+                        "Here is my idea.",
+                        "as",
+                        "explain",
+                        "turn",
+                        "{\"say\": \"%s\", \"help\": %d}".formatted(words, level)));
+    }
+
+    @Test
+    void strongAnswersCannotBePastedIntoTheFollowUps() throws Exception {
+        String room = drawn(SOUND);
+        post(room + "/note", Map.of("api", "REST", "data", "some tables"));
+        post(room + "/end", Map.of());
+        post(room + "/guess", Map.of("guess", "yes"));
+        String[] answers = {
+            "next to strong ones", "block of numbers", "A design that holds up", "Practice: how", "Fix my design"
+        };
+        assertThat(page(room))
+                .contains("Skip the follow-ups")
+                .doesNotContain(answers)
+                .doesNotContain("Read a worked design");
+
+        post("/read/" + subject(room) + "/waive", Map.of());
+        assertThat(page(room)).contains(answers);
+    }
+
+    @Test
+    void theInterviewerNamesTheDeadCacheAndAsksWhatMustNeverHappen() throws Exception {
+        String room = drawn(SOUND.replace("[links]", "[hot]") + "  hot: {kind: cache, machines: 2, misses: [links]}");
+        assertThat(page(post(room + "/edit", Map.of("at", "hot", "name", "Link cache"))))
+                .contains("Link cache");
+        post(room + "/go", Map.of("step", "deep-dive"));
+        assertThat(say(room, "which cache died?")).contains("this hits Link cache.");
+
+        assertThat(page(post(room + "/go", Map.of("step", "wrap-up"))))
+                .contains("end up with the same code?")
+                .doesNotContain("See how it went");
+        assertThat(say(room, "The code is the primary key, so the second insert fails and we draw another."))
+                .contains("next question");
+        assertThat(page(post(room + "/next", Map.of()))).contains("Let's wrap up.", "See how it went");
+    }
+
+    @Test
+    void strongAnswersAlsoWaitInARoundWithAnotherQuestion() throws Exception {
+        SessionId round = SessionId.next(new Random(3));
+        List<RoundPlan.Item> items = Stream.of("design:url-shortener", "design:news-feed")
+                .map(id -> new RoundPlan.Item(RoundType.DESIGN, ExerciseId.of(id), 30))
+                .toList();
+        var plan = new RoundPlan(Optional.empty(), 1, RoundType.DESIGN, "Design", 60, items, OptionalDouble.empty());
+        try (Store store = Store.open(home.resolve("onsite.db"))) {
+            MockEventCodec.append(store.journal().sessions(), round, plan.withCurrentRules(), Instant.now());
+        }
+        String room = post("/design/url-shortener?round=" + round.text(), Map.of());
+        post(room + "/note", Map.of("api", "POST /links"));
+        post(room + "/end", Map.of());
+        post(room + "/guess", Map.of("guess", "yes"));
+        assertThat(page(room)).contains("open after this round").doesNotContain("next to strong ones");
+
+        post("/interview/session/" + round.text() + "/end", Map.of());
+
+        post("/read/" + subject(room) + "/waive", Map.of());
+        assertThat(page(room)).contains("next to strong ones");
+    }
+
+    @Test
+    @Tag("long")
+    void theReaderGetsTheWordsOnTheDrawingButNotItsMoves() throws Exception {
+        String room = drawn(SOUND);
+        post(
+                room + "/edit",
+                Map.of(
+                        "at",
+                        "links",
+                        "product",
+                        "postgres",
+                        "shards",
+                        "2",
+                        "tables",
+                        "links(code, url)",
+                        "shardKey",
+                        "code"));
+        post(room + "/edit", Map.of("what", "label", "at", "web", "to", "links", "label", "insert, or fail"));
+        post(room + "/edit", Map.of("what", "note", "at", "@note 1", "note", "<b>POST</b> /links"));
+        post(room + "/edit", Map.of("what", "create", "name", "ZooKeeper", "from", "web"));
+        assertThat(api.get(room).body())
+                .contains("shard key: code", "not simulated")
+                .doesNotContain("<b>POST</b> /links<");
+        post(room + "/go", Map.of("step", "deep-dive"));
+        post(room + "/edit", Map.of("what", "move", "pin", "yes", "at", "web", "x", "4321", "y", "7"));
+        assertThat(api.get(room).body()).contains("Predict it first.", "translate(4321 7)");
+        post(room + "/run", Map.of("errors", "0", "latency", "25"));
+        post(room + "/say", Map.of("text", "The other machine takes over.", "as", "explain"));
+        post(room + "/end", Map.of());
+        post(room + "/guess", Map.of("guess", "yes"));
+
+        post("/read/" + subject(room) + "/waive", Map.of());
+        var readings = new PastedReadings(api);
+        String request = readings.request(subject(room));
+        readings.read(subject(room), ScriptedReader.missing());
+        assertThat(request)
+                .contains(
+                        "links, product: postgres; tables: links(code, url); shard key: code; shards: 2",
+                        "web → links: insert, or fail",
+                        "/links",
+                        "Drawn, but not simulated: ZooKeeper")
+                .doesNotContain("[4321", "they changed it to");
+    }
+
+    @Test
+    void theDrawingCanBeEditedWithoutScript() throws Exception {
+        String room = drawn(SOUND);
+        String selected = post(room + "/part", Map.of("part", "cache", "caller", "web"));
+        assertThat(api.get(selected).body())
+                .containsPattern("id=\"editing\"[^>]*>\\s*<form")
+                .contains("?at=web%3Ecache#editing");
+        post(
+                room + "/edit",
+                Map.of("at", "cache", "name", "cache", "kind", "cache", "machines", "1,200", "shards", ""));
+        post(room + "/edit", Map.of("what", "call", "at", "web", "to", "cache", "timeout", "50", "fallback", "links"));
+        assertThat(page(room)).contains("1,200 machines", "timeout: 50ms, fallback: links");
+        post(room + "/edit", Map.of("what", "remove", "at", "links"));
+        assertThat(page(room)).doesNotContain("fallback: links");
+        assertThat(page(post(room + "/undo", Map.of()))).contains("fallback: links");
+    }
+
+    @Test
+    void anInterviewWithoutAVoteDoesntPromiseOne() throws Exception {
+        String room = begin();
+        post(room + "/end", Map.of());
+        post(room + "/guess", Map.of("guess", "yes"));
+        assertThat(page(room)).contains("gets no vote", "Skip the follow-ups").doesNotContain("still get a vote");
+    }
+}

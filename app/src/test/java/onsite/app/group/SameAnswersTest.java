@@ -1,0 +1,214 @@
+package onsite.app.group;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import onsite.app.ApiClient;
+import onsite.app.Patterns;
+import onsite.app.RecordedPractice;
+import onsite.app.RecordedVersion;
+import onsite.app.Server;
+import onsite.app.TestGroup;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Somebody brings ten days of practice into an Onsite of their own, on SQLite, and into a group's,
+/// on PostgreSQL. Then they do the same in both, and get the same answers.
+@Tag("slow")
+@Timeout(300)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class SameAnswersTest {
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final RecordedVersion RECORDED = new RecordedVersion(200);
+
+    /// Sentences that are about where Onsite runs.
+    private static final String ON_PURPOSE =
+            "Have them open this address in another browser window on this computer|Send this address to somebody in your group"
+                    + "|Everything stays on your computer|Your journal is yours alone";
+
+    @TempDir
+    private static Path temp;
+
+    private static Path content;
+    private static String export;
+    private static Server own;
+    private static TestGroup group;
+    private static ApiClient atHome;
+    private static ApiClient inGroup;
+
+    private interface Question<T> {
+        T ask(ApiClient server) throws Exception;
+    }
+
+    @BeforeAll
+    static void start() throws Exception {
+        content = RecordedVersion.content(temp);
+        Path folder = RECORDED.open(RecordedVersion.Source.FOLDER, temp, content);
+        export = RecordedVersion.run(folder, content, "export", "-").out();
+        own = Server.start(RecordedVersion.surroundings(temp.resolve("own"), content), 0);
+        group = TestGroup.start(temp.resolve("group"), content, Map.of(), RecordedVersion.MORNING);
+        atHome = new ApiClient(own);
+        inGroup = group.signedIn("Ines");
+    }
+
+    @AfterAll
+    static void stop() {
+        group.close();
+        own.close();
+    }
+
+    private static <T> T same(String what, Question<T> question) throws Exception {
+        T expected = question.ask(atHome);
+        assertThat(question.ask(inGroup)).as(what).isEqualTo(expected);
+        return expected;
+    }
+
+    private static String text(ApiClient server, HttpResponse<String> response) {
+        String body = response.body().replace(server.address(), "").replaceAll(ON_PURPOSE, "");
+        return response.statusCode() + " " + (body.contains("<main") ? RecordedPractice.text(body) : body);
+    }
+
+    private static String imported(ApiClient server, String file) throws Exception {
+        return Patterns.find(
+                "(?s)id=\"imported\"(.*?)</form>", server.post("/import", file).body());
+    }
+
+    @Test
+    @Order(1)
+    void anImportShowsAndExportsTheSame() throws Exception {
+        String imported = same("the import", server -> imported(server, export));
+        assertThat(imported).contains("27 submissions");
+        String exported =
+                same("the export", server -> server.get("/export.json").body());
+        assertThat(JSON.readTree(exported).get("submissions")).hasSize(27);
+        String again = same("another import", server -> imported(server, exported));
+        assertThat(again).doesNotContain("27 submissions");
+
+        List<String> addresses = RECORDED.text("requests.txt")
+                .lines()
+                .filter(line -> line.startsWith("GET "))
+                .map(line -> line.substring("GET ".length()))
+                .filter(address -> !address.matches("/(setup|metrics|health|systems/|random|assets).*"))
+                .toList();
+        assertThat(addresses).hasSizeGreaterThan(50);
+        assertAll(addresses.stream().map(address -> () -> same(address, server -> text(server, server.get(address)))));
+    }
+
+    @Test
+    @Order(2)
+    void nobodyImportsWhatBelongsToAnotherMember() throws Exception {
+        inGroup.post("/import", export);
+        ApiClient other = group.signedIn("Mallory");
+        ObjectNode interviews = (ObjectNode) JSON.readTree(export);
+        interviews.putArray("submissions");
+        interviews.putArray("judgements");
+        ObjectNode submissions = (ObjectNode) JSON.readTree(export);
+        submissions.putArray("entries");
+
+        for (ObjectNode file : List.of(interviews, submissions)) {
+            assertThat(other.post("/import", file.toString()).body()).contains("belong to another account");
+        }
+        assertThat(JSON.readTree(other.get("/export.json").body()).get("entries"))
+                .isEmpty();
+    }
+
+    @Tag("long")
+    @Test
+    void verdictsAreTheSame() throws Exception {
+        List<String> verdicts = new ArrayList<>();
+        for (String source :
+                List.of(ApiClient.SOLUTION, ApiClient.SOLUTION.replace("seen[n] = i", "seen[n] = 0"), "def é😀(")) {
+            verdicts.add(judged(ApiClient.body("two-sum", "python", source)));
+        }
+        for (String file : List.of("correct/reference.py", "broken/no-lock.py")) {
+            String source = Files.readString(content.resolve("threads/hit-counter/python/" + file));
+            verdicts.add(judged(ApiClient.body("kata:hit-counter", "python", source)));
+        }
+        ObjectNode design = JSON.createObjectNode()
+                .put("problem", "object:parking-lot-stage-1")
+                .put("language", "java");
+        ObjectNode files = design.putObject("files");
+        for (String folder : List.of("solution", "wrong/first-spot-that-fits")) {
+            try (Stream<Path> all = Files.list(content.resolve("objects/parking-lot/stage-1/" + folder))) {
+                for (Path file :
+                        all.filter(each -> each.toString().endsWith(".java")).toList()) {
+                    files.put(file.getFileName().toString(), Files.readString(file));
+                }
+            }
+            verdicts.add(judged(design.toString()));
+        }
+        assertThat(verdicts).containsExactly("AC", "WA", "CE", "AC", "WA", "AC", "WA");
+    }
+
+    /// Compares what was stored, except for what is measured.
+    private static String judged(String body) throws Exception {
+        List<JsonNode> facts = same(body, server -> {
+            String id = ApiClient.json(server.post("/api/v1/submissions", body))
+                    .path("id")
+                    .asText();
+            JsonNode kept = ApiClient.json(server.get("/api/v1/submissions/" + id));
+            return Stream.of(
+                            "/verdict",
+                            "/tests",
+                            "/files",
+                            "/diagnostics",
+                            "/failure/test",
+                            "/failure/input",
+                            "/failure/expected",
+                            "/failure/actual",
+                            "/failure/message")
+                    .map(kept::at)
+                    .toList();
+        });
+        return facts.getFirst().asText();
+    }
+
+    @Tag("long")
+    @Test
+    void aSystemDesignGetsTheSameDebrief() throws Exception {
+        String design = Files.readString(content.resolve("designs/url-shortener/flawed-1.yaml"));
+        String debrief = same("the debrief", server -> {
+            String room = server.form("/design/url-shortener", Map.of("level", "senior"))
+                    .headers()
+                    .firstValue("Location")
+                    .orElseThrow();
+            server.form(room + "/say", Map.of("text", "Do links expire?"));
+            server.form(room + "/go", Map.of("step", "design"));
+            assertThat(server.form(room + "/draw", Map.of("text", design)).statusCode())
+                    .isEqualTo(303);
+            server.form(room + "/end", Map.of());
+            server.form(room + "/guess", Map.of("guess", "yes"));
+            return text(server, server.get(room));
+        });
+        assertThat(debrief).startsWith("200 ").contains("Do links expire?");
+    }
+
+    @Tag("long")
+    @Test
+    void onlyTheNulOfADraftBecomesAnotherCharacter() throws Exception {
+        String path = "/api/v1/drafts/two-sum/go";
+        var draft = BodyPublishers.ofString("{\"source\": \"a\\u0000b😀\"}");
+        int status =
+                same("saving", server -> server.send(server.to(path).PUT(draft)).statusCode());
+        assertThat(status).isEqualTo(204);
+        assertThat(ApiClient.json(inGroup.get(path)).path("source").asText()).isEqualTo("a\ufffdb😀");
+    }
+}

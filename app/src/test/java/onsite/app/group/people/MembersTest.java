@@ -1,0 +1,559 @@
+package onsite.app.group.people;
+
+import static onsite.app.Patterns.find;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.sql.DriverManager;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import onsite.app.ApiClient;
+import onsite.app.Ran;
+import onsite.app.RecordedCandidate;
+import onsite.app.TestContent;
+import onsite.app.TestGroup;
+import onsite.app.interview.mock.Seat;
+import onsite.app.platform.store.JournalEntryKind;
+import onsite.app.platform.store.LoginRateLimiter;
+import onsite.app.platform.store.Member;
+import onsite.app.platform.store.Role;
+import onsite.app.platform.store.SessionEventLog;
+import onsite.app.platform.store.SubmissionId;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Invitations, passwords and tokens, on two servers that share a database.
+@Tag("slow")
+@Timeout(120)
+class MembersTest {
+    private static final String PASSWORD = "correct horse battery staple";
+    private static final String NEW_PASSWORD = "four other random words";
+    private static final String JOIN = "/join/\\w+";
+    private static final RecordedCandidate.MovedClock CLOCK = new RecordedCandidate.MovedClock();
+
+    @TempDir
+    private static Path homes;
+
+    private static TestGroup one;
+    private static TestGroup other;
+
+    @BeforeAll
+    static void start() throws Exception {
+        CLOCK.set("2026-11-02T18:00:00Z");
+        one = TestGroup.start(homes.resolve("one"), Map.of("ONSITE_JUDGING", "no"), CLOCK);
+        other = one.secondServer(homes.resolve("other"));
+        String first = find(JOIN, String.join("\n", one.server().startupMessage()));
+        String second = find(JOIN, String.join("\n", other.server().startupMessage()));
+        assertThat(join(first, "Mara").statusCode()).isEqualTo(303);
+
+        assertThat(member("Mara").role()).isEqualTo(Role.ADMINISTRATOR);
+        assertThat(one.nobody().get(second).statusCode()).isEqualTo(404);
+        assertThat(one.server().startupMessage()).noneMatch(line -> line.contains("/join/"));
+    }
+
+    @AfterAll
+    static void stop() {
+        other.close();
+        one.close();
+    }
+
+    private static ApiClient mara() {
+        return one.signedIn("Mara");
+    }
+
+    private static Member member(String name) {
+        return one.member(name, Role.MEMBER);
+    }
+
+    private static String page(String name) {
+        return "/people/" + member(name).person().n();
+    }
+
+    private static String invite(String name) throws Exception {
+        return find(
+                JOIN, mara().form("/people/invitations", Map.of("names", name)).body());
+    }
+
+    private static HttpResponse<String> join(String invitation, String name) throws Exception {
+        return one.nobody()
+                .form(invitation, Map.of("name", name, "email", name + "@example.org", "password", PASSWORD));
+    }
+
+    private static HttpResponse<String> signIn(TestGroup server, String name, String password) throws Exception {
+        return server.nobody().form("/sign-in", Map.of("email", name + "@example.org", "password", password));
+    }
+
+    /// With the cookie that a response has set, at the other server.
+    private static ApiClient browser(HttpResponse<String> response) {
+        String cookie = response.headers().firstValue("Set-Cookie").orElseThrow();
+        assertThat(cookie).contains("HttpOnly", "SameSite=Lax");
+        return new ApiClient(other.address(), Map.of("Cookie", cookie.replaceFirst(";.*", "")));
+    }
+
+    private static ApiClient script(ApiClient browser) throws Exception {
+        String page = browser.form("/account/tokens", Map.of("note", "Laptop")).body();
+        return new ApiClient(one.address(), Map.of("Authorization", "Bearer " + find("id=\"secret\">(\\w+)", page)));
+    }
+
+    private static boolean isIn(ApiClient client) throws Exception {
+        int status = client.get("/api/v1/problems").statusCode();
+        assertThat(status).isIn(200, 401);
+        return status == 200;
+    }
+
+    @Test
+    void anInvitationSurvivesPreviewsAndMistakesAndWorksOnce() throws Exception {
+        String link = invite("Ines");
+        assertThat(other.nobody().get(link).body()).contains("Mara invited you");
+        var weak = one.nobody().form(link, Map.of("name", "Ines", "email", "ines", "password", "secret-word"));
+        assertThat(weak.statusCode()).isEqualTo(422);
+        assertThat(weak.body()).contains("Use 12 to 200", "Enter an email").doesNotContain("secret-word");
+        assertThat(join(link, "MARA").body()).contains("already joined with this email");
+
+        assertThat(browser(join(link, "Ines")).get("/account").body()).contains("ines@example.org", "a member");
+        assertThat(join(link, "Ines2").statusCode()).isEqualTo(404);
+    }
+
+    @Test
+    void anInvitationFillsInWhatItsSenderTyped() throws Exception {
+        for (String line : List.of("Noa Lee <Noa@x.example>", "Noa Lee\tnoa@x.example", "noa@x.example, Noa Lee")) {
+            assertThat(one.nobody().get(invite(line)).body()).contains("value=\"Noa Lee\"", "value=\"noa@x.example\"");
+        }
+        assertThat(one.nobody().get(invite("Lee, Noa")).body()).contains("value=\"Lee, Noa\"");
+    }
+
+    @Test
+    void aLinkThatDoesNotWorkNamesTheRealReason() throws Exception {
+        String link = invite("Kim");
+        for (String damaged : List.of(link.substring(0, link.length() - 1), link + ".")) {
+            assertThat(one.nobody().get(damaged).body()).contains("This link is broken");
+        }
+        assertThat(browser(join(link, "Kim")).get(link).body()).contains("signed in as Kim");
+
+        String older = find(
+                "/reset/\\w+", mara().form(page("Kim") + "/reset", Map.of()).body());
+        mara().form(page("Kim") + "/reset", Map.of());
+        assertThat(one.nobody().get(older).body()).contains("replaced by a newer one");
+        assertThat(signIn(one, "Kim", "forgotten").body()).contains("link to reset your password");
+    }
+
+    @Test
+    void aMistypedEmailCanBeCorrectedByItsOwnerOrAnAdministrator() throws Exception {
+        ApiClient tia = browser(join(invite("Tai"), "Tai"));
+        String own = "/account/email";
+        assertThat(tia.form(own, Map.of("email", "tia@example.org", "proof", "wrong"))
+                        .body())
+                .contains("t your password", "value=\"tia@example.org\"");
+        assertThat(tia.form(own, Map.of("email", "Mara@example.org", "proof", PASSWORD))
+                        .body())
+                .contains("Another account has this email");
+        assertThat(member("Tai").email()).contains("tai@example.org");
+
+        tia.form(own, Map.of("email", "Tia@example.org", "proof", PASSWORD));
+        assertThat(signIn(one, "Tia", PASSWORD).statusCode()).isEqualTo(303);
+        assertThat(isIn(tia)).isTrue();
+
+        String path = page("Tai") + "/email";
+        assertThat(mara().form(path, Map.of("email", "tia")).statusCode()).isEqualTo(422);
+        mara().form(path, Map.of("email", "tina@example.org"));
+        assertThat(signIn(one, "Tina", PASSWORD).statusCode()).isEqualTo(303);
+        assertThat(signIn(one, "Tia", PASSWORD).statusCode()).isEqualTo(422);
+    }
+
+    @Test
+    void obviousPasswordsAreRefused() throws Exception {
+        String link = invite("Olaf");
+        for (String password : List.of("password1234", "P@ssw0rd2027!", "123456789012")) {
+            var fields = Map.of("name", "Olaf", "email", "olaf@example.org", "password", password);
+            assertThat(one.nobody().form(link, fields).body()).contains("too easy to guess");
+        }
+    }
+
+    @Test
+    void leavingNeedsNoAccentsAndSaysWhatWasDeleted() throws Exception {
+        ApiClient ana = one.signedIn("Ana Díaz");
+        assertThat(ana.form("/account/delete", Map.of("confirmation", "Ana")).statusCode())
+                .isEqualTo(422);
+        var left = ana.form("/account/delete", Map.of("confirmation", "ana diaz"));
+        assertThat(isIn(ana)).isFalse();
+        assertThat(one.nobody()
+                        .get(left.headers().firstValue("Location").orElseThrow())
+                        .body())
+                .contains("your journal are deleted")
+                .doesNotContain("Welcome back");
+    }
+
+    @Test
+    void aMemberNeedNotTypeTheirNameToJoinARound() throws Exception {
+        String round = Seat.host(mara(), "problem", "two-sum").path().replace("/together/", "/r/");
+        assertThat(one.signedIn("Sam").get(round).body()).contains("value=\"Sam\"");
+        assertThat(one.nobody().get(round).body()).doesNotContain("value=\"Mara\"");
+    }
+
+    @Test
+    void ofManyWhoUseAnInvitationAtOnceOnlyOneJoins() throws Exception {
+        String link = invite("Twins");
+        List<Callable<Integer>> attempts = new ArrayList<>();
+        for (TestGroup server : List.of(one, other, one, other)) {
+            var fields = Map.of("name", "Twin", "email", attempts.size() + "@twins.example", "password", PASSWORD);
+            attempts.add(() -> server.nobody().form(link, fields).statusCode());
+        }
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            assertThat(threads.invokeAll(attempts).stream().map(Future::resultNow))
+                    .containsExactlyInAnyOrder(303, 404, 404, 404);
+        }
+    }
+
+    @Test
+    void nobodyTakesAnotherMembersNameButOldDuplicatesKeepTheirs() throws Exception {
+        String link = invite("Impostor");
+        var refused = join(link, "M\u0430ra\u200b");
+        assertThat(refused.statusCode()).isEqualTo(422);
+        assertThat(refused.body()).contains("Another member has this name");
+        assertThat(one.nobody().get(link).statusCode()).isEqualTo(200);
+
+        ApiClient first = one.signedIn("Jun");
+        ApiClient second = other.signedIn(one.store().members().add("Jun", Role.MEMBER, CLOCK.instant()));
+        assertThat(second.form("/account/name", Map.of("name", "Jun")).statusCode())
+                .isEqualTo(303);
+        assertThat(second.form("/account/name", Map.of("name", " MARA ")).statusCode())
+                .isEqualTo(422);
+        List<Callable<Integer>> attempts = new ArrayList<>();
+        for (ApiClient jun : List.of(first, second)) {
+            attempts.add(
+                    () -> jun.form("/account/name", Map.of("name", "Jun Park")).statusCode());
+        }
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            assertThat(threads.invokeAll(attempts).stream().map(Future::resultNow))
+                    .containsExactlyInAnyOrder(303, 422);
+        }
+    }
+
+    @Test
+    void invitationsExpireAndCanBeWithdrawn() throws Exception {
+        String late = invite("Late");
+        String withdrawn = invite("Withdrawn");
+        String button =
+                find("/people/invitations/\\d+/withdraw", mara().get("/people").body());
+        assertThat(one.signedIn("Tom", Role.TEACHER).form(button, Map.of()).statusCode())
+                .isEqualTo(404);
+        assertThat(mara().form(button, Map.of()).statusCode()).isEqualTo(303);
+        assertThat(join(withdrawn, "Withdrawn").statusCode()).isEqualTo(404);
+
+        CLOCK.pass(Duration.ofDays(13));
+        assertThat(one.nobody().get(late).statusCode()).isEqualTo(200);
+        CLOCK.pass(Duration.ofDays(1));
+        assertThat(join(late, "Late").statusCode()).isEqualTo(404);
+    }
+
+    @Test
+    void nobodyHandsOutMoreThanTheyHave() throws Exception {
+        var promotion = Map.of("names", "Me again", "role", "administrator");
+        assertThat(one.signedIn("Tom", Role.TEACHER)
+                        .form("/people/invitations", promotion)
+                        .statusCode())
+                .isEqualTo(403);
+
+        String spare = find(
+                JOIN,
+                one.signedIn("Abe", Role.ADMINISTRATOR)
+                        .form("/people/invitations", promotion)
+                        .body());
+        assertThat(mara().form(page("Abe") + "/role", Map.of("role", "member")).statusCode())
+                .isEqualTo(303);
+        assertThat(one.nobody().get(spare).statusCode()).isEqualTo(404);
+    }
+
+    @Test
+    void theLastAdministratorStays() throws Exception {
+        assertThat(mara().form(page("Mara") + "/role", Map.of("role", "teacher"))
+                        .statusCode())
+                .isEqualTo(409);
+        assertThat(mara().form("/account/delete", Map.of("confirmation", "Mara"))
+                        .statusCode())
+                .isEqualTo(409);
+        assertThat(member("Mara").role()).isEqualTo(Role.ADMINISTRATOR);
+    }
+
+    @Test
+    void guessesAreCountedOnAllServersTogetherAndTellNothing() throws Exception {
+        ApiClient before = browser(join(invite("Gina"), "Gina"));
+        for (String name : List.of("Gina", "Unknown")) {
+            for (int i = 0; i < LoginRateLimiter.ALLOWED; i++) {
+                assertThat(signIn(i % 2 == 0 ? one : other, name, "guess " + i).body())
+                        .contains("The email or the password is wrong.");
+            }
+            assertThat(signIn(one, name, PASSWORD).statusCode()).isEqualTo(429);
+        }
+        assertThat(isIn(before)).isTrue();
+        assertThat(signIn(one, "Mara", PASSWORD).statusCode()).isEqualTo(303);
+
+        CLOCK.pass(LoginRateLimiter.WINDOW);
+        assertThat(isIn(browser(signIn(one, "Gina", PASSWORD)))).isTrue();
+    }
+
+    @Test
+    void aNewPasswordEndsEveryOtherWayIn() throws Exception {
+        ApiClient laptop = browser(join(invite("Paul"), "Paul"));
+        ApiClient phone = browser(signIn(one, "Paul", PASSWORD));
+        ApiClient script = script(laptop);
+        assertThat(laptop.form("/account/password", Map.of("current", "wrong", "password", NEW_PASSWORD))
+                        .statusCode())
+                .isEqualTo(422);
+
+        var changed = laptop.form("/account/password", Map.of("current", PASSWORD, "password", NEW_PASSWORD));
+
+        assertThat(List.of(isIn(browser(changed)), isIn(phone), isIn(script))).containsExactly(true, false, false);
+        assertThat(signIn(one, "Paul", PASSWORD).statusCode()).isEqualTo(422);
+        assertThat(signIn(one, "Paul", NEW_PASSWORD).statusCode()).isEqualTo(303);
+    }
+
+    @Test
+    void aResetLinkWorksOnceAndIsNoCookie() throws Exception {
+        ApiClient before = browser(join(invite("Rita"), "Rita"));
+        String link = find(
+                "/reset/\\w+", mara().form(page("Rita") + "/reset", Map.of()).body());
+        assertThat(one.nobody().get(link).body()).contains("rita@example.org");
+        assertThat(isIn(before)).isTrue();
+        assertThat(isIn(new ApiClient(one.address(), Map.of("Cookie", link.replace("/reset/", "onsite=")))))
+                .isFalse();
+
+        var fields = Map.of("password", NEW_PASSWORD);
+        assertThat(isIn(browser(one.nobody().form(link, fields)))).isTrue();
+
+        assertThat(isIn(before)).isFalse();
+        assertThat(one.nobody().form(link, fields).statusCode()).isEqualTo(404);
+        assertThat(signIn(other, "Rita", NEW_PASSWORD).statusCode()).isEqualTo(303);
+    }
+
+    @Test
+    void signingOutEndsOneBrowserOrAll() throws Exception {
+        List<ApiClient> browsers = List.of(one.signedIn("Sam"), other.signedIn("Sam"), one.signedIn("Sam"));
+        browsers.get(0).form("/account/sign-out", Map.of());
+        assertThat(List.of(isIn(browsers.get(0)), isIn(browsers.get(1)))).containsExactly(false, true);
+
+        browsers.get(1).form("/account/sign-out-everywhere", Map.of());
+        assertThat(isIn(browsers.get(2))).isFalse();
+    }
+
+    @Test
+    void aTokenOpensTheJournalButNotTheAccount() throws Exception {
+        ApiClient script = script(mara());
+        assertThat(script.get("/metrics").statusCode()).isEqualTo(200);
+        assertThat(script.form("/account/tokens", Map.of("note", "More")).statusCode())
+                .isEqualTo(403);
+        assertThat(script.form("/people/invitations/", Map.of("names", "More")).statusCode())
+                .isEqualTo(403);
+
+        String button =
+                find("/account/tokens/\\d+/withdraw", mara().get("/account").body());
+        assertThat(one.signedIn("Sam").form(button, Map.of()).statusCode()).isEqualTo(404);
+        assertThat(isIn(script)).isTrue();
+        mara().form(button, Map.of());
+        assertThat(isIn(script)).isFalse();
+    }
+
+    @Test
+    void aPageComesBackAfterSigningInButAnotherSiteDoesNot() throws Exception {
+        ApiClient nobody = one.nobody();
+        assertThat(nobody.send(nobody.to("/search?q=heap").header("Accept", "text/html"))
+                        .headers()
+                        .firstValue("Location"))
+                .contains("/sign-in?next=%2Fsearch%3Fq%3Dheap");
+        var wanted = Map.of(
+                "/search?q=heap",
+                "/search?q=heap",
+                "//example.org",
+                "/",
+                "/\\example.org",
+                "/",
+                "/\t/example.org",
+                "/",
+                "https://example.org",
+                "/");
+        for (var next : wanted.entrySet()) {
+            var fields = Map.of("email", "mara@example.org", "password", PASSWORD, "next", next.getKey());
+            assertThat(nobody.form("/sign-in", fields).headers().firstValue("Location"))
+                    .contains(next.getValue());
+        }
+    }
+
+    @Test
+    void theDatabaseHasNoSecretsAndNothingOfWhoeverLeft() throws Exception {
+        String open = invite("Open");
+        ApiClient lea = browser(join(invite("Lea"), "Lea"));
+        lea.form("/day/wins", Map.of("text", "Lea's own words"));
+        assertThat(everything())
+                .contains("$argon2id$", "Lea's own words")
+                .doesNotContain(PASSWORD, open.replace("/join/", ""))
+                .doesNotContain(find("onsite=(\\w+)", lea.headers().toString()));
+
+        assertThat(mara().form(page("Lea") + "/remove", Map.of("confirmation", "Leo"))
+                        .statusCode())
+                .isEqualTo(422);
+        assertThat(mara().form(page("Lea") + "/remove", Map.of("confirmation", "lea"))
+                        .statusCode())
+                .isEqualTo(303);
+
+        assertThat(isIn(lea)).isFalse();
+        assertThat(everything()).doesNotContain("Lea's own words", "lea@example.org");
+    }
+
+    private static String everything() throws Exception {
+        try (var connection = DriverManager.getConnection(one.database());
+                var statement = connection.createStatement();
+                var rows = statement.executeQuery("select schema_to_xml('public', false, false, '')")) {
+            assertThat(rows.next()).isTrue();
+            return rows.getString(1);
+        }
+    }
+
+    @Test
+    void whatOneServerWritesTheOtherShowsAndNobodyElseHasToReadAgain() throws Exception {
+        ApiClient here = one.signedIn("Wim");
+        ApiClient there = other.signedIn("Wim");
+        var bystander = one.store().journal(member("Bea").person());
+        long before = bystander.newest();
+        for (String win : List.of("Slept well", "Solved one")) {
+            assertThat(there.get("/day").body()).doesNotContain(win);
+            assertThat(here.form("/day/wins", Map.of("text", win)).statusCode()).isEqualTo(303);
+            assertThat(there.get("/day").body()).contains(win);
+        }
+        assertThat(other.store().journal(member("Wim").person()).newest()).isPositive();
+        assertThat(bystander.newest()).isEqualTo(before);
+    }
+
+    @Test
+    void noServerEndsAShopThatAnotherMayBeRunning() throws Exception {
+        var shifts = one.store().journal(member("Otto").person()).sessionEvents(JournalEntryKind.SHIFT);
+        SubmissionId id = SubmissionId.next(CLOCK.instant(), new SecureRandom());
+        var begun = Map.of("type", "begin", "second", "0", "exercise", "capacity:third-server");
+        shifts.begin(new SessionEventLog.StoredSession(
+                id, List.of(new SessionEventLog.StoredEvent(begun, CLOCK.instant()))));
+        String page = "/capacity/third-server/" + id;
+
+        ApiClient.assertProblem(other.signedIn("Otto").get(page), 409, "Another server");
+        assertThat(shifts.find(id).orElseThrow().events()).hasSize(1);
+
+        CLOCK.pass(Duration.ofHours(3));
+        assertThat(other.signedIn("Otto").get(page).statusCode()).isEqualTo(200);
+    }
+
+    @Test
+    void theCommandLineInvitesWhenNobodyElseCan() throws Exception {
+        String link =
+                run("invite", "--database", one.database(), "--role", "teacher").out();
+        assertThat(one.nobody().get(find(JOIN, link)).body()).contains("to teach here");
+    }
+
+    @Test
+    void wrongSettingsAreRefusedWithOneSentence() {
+        String url = one.database();
+        Ran.assertRefused(run("serve", "--address", "https://a.example"), "needs a database");
+        Ran.assertRefused(run("serve", "--database", url, "--listen", "0.0.0.0"), "--address");
+        Ran.assertRefused(run("serve", "--database", url, "--listen", "eth0"), "IP address");
+        Ran.assertRefused(run("serve", "--database", url, "--address", "https://a.example/onsite"), "without a path");
+        Ran.assertRefused(run("invite"), "--database");
+        Ran.assertRefused(run("invite", "--database", url, "--role", "king"), "'king'");
+    }
+
+    private static Ran run(String... words) {
+        Path home = homes.resolve("shell");
+        return Ran.of(Map.of(), home, TestContent.FEW, Optional.empty(), CLOCK, port -> 1, words);
+    }
+
+    @Test
+    void aFormerAdministratorKeepsNoResetLink() throws Exception {
+        for (String change : List.of("/role", "/remove")) {
+            String name = "Ex" + change.substring(1);
+            ApiClient former = one.signedIn(name, Role.ADMINISTRATOR);
+            String kept = find(
+                    "/reset/\\w+",
+                    former.form(page("Mara") + "/reset", Map.of()).body());
+
+            mara().form(page(name) + change, Map.of("role", "teacher", "confirmation", name));
+
+            assertThat(one.nobody().get(kept).statusCode()).as(change).isEqualTo(404);
+        }
+    }
+
+    @Test
+    void whoeverKeepsManyFormsOpenIsRefusedAndNobodyElse() throws Exception {
+        ApiClient greedy = one.signedIn("Gus");
+        var name = Map.of("name", "Gus");
+        var servedMeanwhile = one.signedIn("Nia");
+        Seat guest = Seat.host(servedMeanwhile, "problem", "two-sum").friend(one.address());
+        List<Socket> open = new ArrayList<>();
+        try {
+            for (int i = 0; i < 8; i++) {
+                open.add(unfinishedForm(greedy, "/account/name"));
+                open.add(unfinishedForm(guest.api(), guest.path() + "/picture"));
+            }
+            assertThat(guest.post("/picture").statusCode()).isEqualTo(429);
+            assertThat(greedy.form("/account/name", name).statusCode()).isEqualTo(429);
+            assertThat(isIn(greedy)).isTrue();
+            assertThat(servedMeanwhile
+                            .form("/account/name", Map.of("name", "Nia"))
+                            .statusCode())
+                    .isEqualTo(303);
+        } finally {
+            for (Socket socket : open) {
+                socket.close();
+            }
+        }
+        while (greedy.form("/account/name", name).statusCode() == 429) {
+            Thread.onSpinWait(); // until the server has noticed
+        }
+        for (int i = 0; i < 10; i++) { // a refusal gives its place back, too
+            assertThat(greedy.form("/account/delete", Map.of()).statusCode()).isEqualTo(422);
+        }
+    }
+
+    /// Returns once the route waits for the body.
+    private static Socket unfinishedForm(ApiClient client, String path) throws IOException {
+        URI address = URI.create(client.address());
+        var socket = new Socket(address.getHost(), address.getPort());
+        String head = String.join(
+                "\r\n",
+                "POST " + path + " HTTP/1.1",
+                "Host: " + address.getAuthority(),
+                "Cookie: " + client.headers().get("Cookie"),
+                "Content-Type: application/x-www-form-urlencoded",
+                "Content-Length: 8",
+                "Expect: 100-continue",
+                "\r\n");
+        socket.getOutputStream().write(head.getBytes(StandardCharsets.US_ASCII));
+        assertThat(socket.getInputStream().readNBytes(12))
+                .asString(StandardCharsets.US_ASCII)
+                .isEqualTo("HTTP/1.1 100");
+        return socket;
+    }
+
+    @Test
+    void signingOutClosesAWebSocketOnAnotherServer() throws Exception {
+        ApiClient browser = one.signedIn("Wes");
+        try (Seat.Line line =
+                Seat.host(browser, "problem", "two-sum").at(other.address()).connect()) {
+            line.await("alive");
+            browser.form("/account/sign-out", Map.of());
+
+            assertThat(line.await("closed").path("why").asText()).isEqualTo("signed out");
+        }
+    }
+}

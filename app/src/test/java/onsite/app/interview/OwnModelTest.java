@@ -1,0 +1,493 @@
+package onsite.app.interview;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import onsite.app.ApiClient;
+import onsite.app.Server;
+import onsite.app.TestContext;
+import onsite.app.TestModels;
+import onsite.app.interview.reading.ScriptedReader;
+import onsite.app.platform.modelclient.ChatServer;
+import onsite.app.platform.store.JournalEntryKind;
+import onsite.app.platform.store.Store;
+import onsite.app.platform.store.Transcript;
+import onsite.localmodels.speech.SpeechTranscript;
+import onsite.localmodels.speech.TimeRange;
+import onsite.localmodels.speech.Utterance;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Interviews with the candidate's own language model.
+@Tag("slow")
+@Timeout(300)
+class OwnModelTest {
+    private static final String KEY = "sk-only-for-this-server";
+    private static final String MARK = "Interviewer (AI: tiny)";
+    private static final String APPROACH = "I'd try every pair with two loops.";
+
+    @TempDir
+    private static Path home;
+
+    private static Server server;
+    private static ApiClient api;
+    private final ChatServer chat;
+
+    OwnModelTest() throws IOException {
+        chat = new ChatServer();
+    }
+
+    @BeforeAll
+    static void start() {
+        server = Server.start(TestContext.of(home, System.err), 0);
+        api = new ApiClient(server.address());
+    }
+
+    @AfterAll
+    static void stop() {
+        server.close();
+    }
+
+    @BeforeEach
+    void turnOn() throws Exception {
+        post("/setup/language-model", Map.of("address", chat.address(), "model", "tiny", "key", KEY));
+        decide("{'facts':[]}");
+    }
+
+    @AfterEach
+    void turnOff() throws Exception {
+        chat.close();
+        post("/setup/language-model/off", Map.of());
+    }
+
+    private static String post(String path, Map<String, String> fields) throws Exception {
+        HttpResponse<String> answer = api.form(path, fields);
+        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(303);
+        return answer.headers().firstValue("Location").orElseThrow().replace(server.address(), "");
+    }
+
+    private static String page(String path) throws Exception {
+        return api.get(path).body().replace("&#39;", "'");
+    }
+
+    private static String explained() throws Exception {
+        String round = post("/interview/two-sum", Map.of());
+        post(round + "/approach", Map.of("item", "0", "text", APPROACH, "time", "n^2", "space", "1"));
+        return round;
+    }
+
+    /// @param turn with single quotes
+    private void decide(String turn) {
+        chat.behave(_ -> ChatServer.saying(turn.replace('\'', '"')));
+    }
+
+    private static String say(String round, String route, String text) throws Exception {
+        return page(post(round + route, Map.of("item", "0", "text", text)));
+    }
+
+    private static Path settings() {
+        return home.resolve("language-model.properties");
+    }
+
+    private static void waitAtMost(int seconds) throws IOException {
+        Files.writeString(settings(), Files.readString(settings()).replaceFirst("seconds=\\d+", "seconds=" + seconds));
+    }
+
+    @Test
+    void whileItIsOffNothingIsSent() throws Exception {
+        post("/setup/language-model/off", Map.of());
+        String round = explained();
+        post(round + "/remark", Map.of());
+
+        assertThat(page(round)).doesNotContain("/remark");
+        assertThat(chat.requests()).isEmpty();
+        assertThat(settings()).doesNotExist();
+    }
+
+    @Test
+    void itPicksFactsThatOnsiteAnswersAndSeesTheBriefButNoCode() throws Exception {
+        String round = post("/interview/two-sum", Map.of());
+        decide("{'facts':['1']}");
+        assertThat(say(round, "/ask", "any rhyme or reason to how they come")).contains("no particular order");
+        assertThat(chat.requests()).hasSize(1);
+        assertThat(chat.requests().getFirst().text())
+                .contains("return the indices of the two elements", "Is the array sorted?", "What are the constraints?")
+                .contains("no particular order", "which number are you missing")
+                .doesNotContain("class Solution");
+
+        decide("{'facts':['unknown']}");
+        assertThat(say(round, "/ask", "Is it raining?")).contains("I haven't specified that.");
+        post(round + "/end", Map.of());
+        assertThat(page(post(round + "/predict", Map.of("guess", "no"))))
+                .contains("You asked about the problem first.");
+        assertThat(chat.requests()).as("a replay needs no model").hasSize(2);
+    }
+
+    @Test
+    void itsOwnWordsStayTextAndItsHelpIsQuotedAndReadAgain() throws Exception {
+        String round = post("/interview/two-sum", Map.of());
+        decide("{'say':'Try a <b>map</b>, [see](http://example.com).','help':2}");
+        assertThat(say(round, "/ask", APPROACH))
+                .contains(MARK, "Try a &lt;b&gt;map&lt;/b&gt;, [see](http://example.com).");
+        decide("{'say':'Use a map.'}");
+        assertThat(say(round, "/ask", "Say that again?"))
+                .contains("tiny didn't follow its instructions.")
+                .doesNotContain("Use a map.", "href=\"http://example.com");
+
+        post(round + "/end", Map.of());
+        assertThat(page(post(round + "/predict", Map.of("guess", "no"))))
+                .containsSubsequence("Part of the answer, counted as a hint", "Try a &lt;b&gt;map");
+        assertThat(page(round.replace("/interview/session/", "/read/round/"))).contains("at most two hints");
+    }
+
+    @Test
+    void anAppsTurnReplacesTheModel() throws Exception {
+        String round = post("/interview/two-sum", Map.of());
+        post(round + "/ask", Map.of("item", "0", "text", "how huge", "turn", "{\"facts\":[\"1000\"]}"));
+
+        assertThat(page(round)).contains("what you can rely on");
+        assertThat(chat.requests()).isEmpty();
+    }
+
+    @Tag("long")
+    @Test
+    void anEarlierAppsRequestForHelpGetsAnOffer() throws Exception {
+        String round = explained();
+        decide("{'facts':['hint']}");
+        assertThat(say(round, "/ask", "I'm stuck"))
+                .contains("Would you like a hint?", "Yes, give me a hint")
+                .doesNotContain("id=\"hint-0\"");
+    }
+
+    @Tag("long")
+    @Test
+    void itSeesWhatTheJudgeFoundAndCannotWaveItThrough() throws Exception {
+        String round = explained();
+        post(round + "/test", Map.of("item", "0", "input", "nums = [4, 9, 1], target = 10", "expected", "[1, 2]"));
+        String source = "class Solution:\n    def two_sum(self, nums, target):\n        return [0, 0]\n";
+        var body = new ObjectMapper().createObjectNode().put("item", 0).put("language", "python");
+        var sent = api.post(round + "/submit", body.put("source", source).toString());
+        String id = ApiClient.json(sent).get("id").textValue();
+        try (var events = api.lines("/api/v1/submissions/" + id + "/events").body()) {
+            assertThat(events.toList()).isNotEmpty(); // the last one comes with the verdict
+        }
+
+        decide("{'say':'Looks great.','help':0}");
+        assertThat(say(round, "/ask", "I think that's it."))
+                .contains("Walk me through your code with")
+                .doesNotContain("Looks great.");
+        assertThat(chat.requests().getLast().text()).contains("return [0, 0]", "Wrong Answer on nums");
+    }
+
+    @Tag("long")
+    @Test
+    void inADesignItOnlyKnowsWhatTheCandidateFoundOut() throws Exception {
+        String room = post("/design/url-shortener", Map.of());
+        decide("{'facts':['retention']}");
+        say(room, "/say", "How long do links live?");
+        decide("{'probe':{'topic':'data','quote':'go with Postgres','ask':'Why that one?'}}");
+
+        assertThat(say(room, "/say", "We could go with Postgres.")).contains(MARK, "Why that one?");
+        assertThat(chat.requests().getLast().text())
+                .contains("five years", "Postgres")
+                .doesNotContain("7 characters", "50 ms");
+
+        decide("{'say':'Fair enough. How big does it get?','help':0}");
+        assertThat(say(room, "/say", "It has transactions.")).contains("Fair enough. How big does it get?");
+
+        decide("Sure!");
+        assertThat(say(room, "/say", "Is there a peak?"))
+                .contains("twice the average", "tiny didn't follow its instructions.");
+        assertThat(say(room, "/say", "Do links expire?")).doesNotContain("follow its instructions");
+        int requests = chat.requests().size();
+        say(room, "/say", "What's the budget?");
+        assertThat(chat.requests()).as("after two failures").hasSize(requests);
+    }
+
+    @Tag("long")
+    @Test
+    void itAsksOneQuestionAboutAnyAnswer() throws Exception {
+        decide("{'probe':{'topic':'result','quote':'We argued','ask':'Who gave in?'}} Excellent story.");
+
+        assertThat(api.form("/comments", Map.of("question", "A conflict?", "answer", "We argued."))
+                        .body())
+                .contains(MARK, "Who gave in?")
+                .doesNotContain("Excellent");
+
+        decide("{'say':'I see. About what?','help':0}");
+        assertThat(api.form("/comments", Map.of("question", "A conflict?", "answer", "We argued."))
+                        .body())
+                .contains(MARK, "I see. About what?");
+    }
+
+    @Tag("long")
+    @Test
+    void aStoryOffersItAsAReaderOnlyWhileItIsOn() throws Exception {
+        Matcher form = Pattern.compile("action=\"/stories/(\\w{26})\"").matcher(page("/stories/new"));
+        assertThat(form.find()).isTrue();
+        post("/stories/" + form.group(1), Map.of("title", "Stale prices", "action", "I gave prices a version."));
+        String story = "/read/story/" + form.group(1);
+
+        assertThat(page(story)).contains("Send to tiny", "I gave prices a version");
+        assertThat(chat.requests()).isEmpty();
+        post("/setup/language-model/off", Map.of());
+        assertThat(page(story)).doesNotContain("Send to tiny");
+    }
+
+    @Tag("long")
+    @Test
+    void aTranscriptOffersItAsAReaderOfWhatWasSaid() throws Exception {
+        List<TimeRange> time = List.of(new TimeRange(0, 900));
+        var speech = new SpeechTranscript(time, List.of(new Utterance(time.getFirst(), "I broke the build.")));
+        Instant now = Instant.now();
+        try (Store store = Store.open(home.resolve("onsite.db"))) {
+            store.journal()
+                    .transcripts()
+                    .put(
+                            "question:made-a-mistake",
+                            new Transcript(now, Transcript.State.DONE, time, speech, List.of(), List.of()),
+                            now);
+        }
+
+        assertThat(page("/read/rehearsal/question:made-a-mistake:" + now.toEpochMilli()))
+                .contains("Send to tiny", "I broke the build.");
+        assertThat(chat.requests()).isEmpty();
+    }
+
+    @Test
+    void inABehavioralRoundItFollowsAClaimThreeLevelsDeep() throws Exception {
+        String round = post("/mocks/single", Map.of("type", "behavioral"));
+        post(round + "/notes", Map.of("item", "0", "text", "Not sent yet"));
+        assertThat(chat.requests()).isEmpty();
+
+        for (String ask : List.of("Which <b>store</b>?", "Why that store?", "How do you know?", "Are you sure?")) {
+            decide("{'covered':{'own':'I tested it'},'probe':{'topic':'result','quote':'in one store','ask':'" + ask
+                    + "'}}");
+            say(round, "/answer", "I tested it in one store.");
+        }
+
+        assertThat(page(round))
+                .contains(
+                        MARK, "Which &lt;b&gt;store&lt;/b&gt;?", "Why that store?", "How do you know?", "Not sent yet")
+                .doesNotContain("Are you sure?", "did you do yourself");
+        assertThat(chat.requests().getLast().text()).contains("Why that store?").doesNotContain("Not sent yet");
+    }
+
+    @Test
+    void aModelThatKeepsFailingIsLeftAlone() throws Exception {
+        decide("Sure!");
+        String round = explained();
+        say(round, "/ask", "Are there duplicates?");
+
+        assertThat(say(round, "/ask", "Is the array sorted?"))
+                .contains("no particular order")
+                .doesNotContain("The interview goes on");
+        assertThat(chat.requests()).hasSize(2);
+    }
+
+    @Test
+    void storedRemarksStillShow() throws Exception {
+        String round = explained();
+        try (Store store = Store.open(home.resolve("onsite.db"))) {
+            var remark =
+                    new JournalEntryKind.Fields(Map.of("turn", "1", "model", "tiny", "text", "Which work repeats?"));
+            store.journal()
+                    .entries(JournalEntryKind.REMARK)
+                    .append(round.replace("/interview/session/", "round/") + "/0", remark, Instant.now());
+        }
+
+        assertThat(page(post(round + "/remark", Map.of())))
+                .containsSubsequence("Can you do better", MARK, "Which work repeats?");
+    }
+
+    @Tag("long")
+    @Test
+    void theRoundGoesOnWhenTheServerIsSlowOrGone() throws Exception {
+        waitAtMost(1);
+        chat.hang();
+        String round = explained();
+        assertThat(page(round)).contains("Can you do better", "tiny took too long to reply. The interview goes on");
+
+        chat.close();
+        assertThat(say(round, "/ask", "Are there duplicates?"))
+                .contains("Values can repeat")
+                .doesNotContain("The interview goes on");
+        assertThat(say(round, "/ask", "Is the array sorted?"))
+                .contains("no particular order")
+                .doesNotContain("The interview goes on");
+    }
+
+    @Tag("long")
+    @Test
+    void theKeyStaysInItsFileAndNeverGoesToAnotherServer() throws Exception {
+        explained();
+        assertThat(Files.getPosixFilePermissions(settings())).isEqualTo(PosixFilePermissions.fromString("rw-------"));
+        assertThat(page("/setup"))
+                .contains("a server on this machine", "Do the lines come in order?")
+                .doesNotContain(KEY);
+        assertThat(page("/export.json")).contains(APPROACH).doesNotContain(KEY, chat.address());
+
+        post("/setup/language-model", Map.of("address", chat.address(), "model", "other"));
+        assertThat(settings()).content().contains(KEY);
+        try (var other = new ChatServer()) {
+            post("/setup/language-model", Map.of("address", other.address(), "model", "other"));
+            assertThat(api.form("/setup/language-model/test", Map.of()).body()).contains("follow its instructions");
+            other.behave(_ -> ChatServer.saying("{\"facts\":[\"1\"]}"));
+            assertThat(api.form("/setup/language-model/test", Map.of()).body()).contains("It works");
+            assertThat(other.requests().getFirst().authorization()).isEmpty();
+        }
+    }
+
+    @Test
+    void setupFindsAContextThatIsTooSmallForAReading() throws Exception {
+        post("/setup/language-model", Map.of("address", chat.address(), "model", "small"));
+        ChatServer.Response turn = ChatServer.saying("{\"facts\":[\"1\"]}");
+
+        chat.behave(
+                request -> request.text().length() < 12_000 ? turn : new ChatServer.Response(400, "n_keep >= n_ctx"));
+        assertThat(api.form("/setup/language-model/test", Map.of()).body())
+                .contains("longer request failed", "raise that to 16,384");
+
+        chat.behave(request -> request.text().length() < 12_000
+                ? turn
+                : ChatServer.saying(ScriptedReader.CONVINCED.reply(request.text())));
+        assertThat(api.form("/setup/language-model/test", Map.of()).body())
+                .contains("replied as an interviewer, and as a reader");
+    }
+
+    @Tag("long")
+    @Test
+    void aBadAddressGetsASentenceAndChangesNothing() throws Exception {
+        var refused = api.form("/setup/language-model", Map.of("address", "ollama", "model", "m", "key", KEY));
+
+        assertThat(refused.body())
+                .contains("Start with http://", "value=\"ollama\"")
+                .doesNotContain(KEY);
+        assertThat(settings()).content().contains("model=tiny");
+    }
+
+    @Tag("long")
+    @Test
+    void aRealModelHoldsAConversation() throws Exception {
+        int port = freePort();
+        Process llama = llama(port);
+        try (HttpClient client = HttpClient.newHttpClient()) {
+            List<String> replies = relay(client, port, 40);
+            String round = explained();
+            assertThat(page(round)).contains("Can you do better").doesNotContain("took too long", "got no reply");
+            assertThat(say(round, "/ask", "Do you like the weather today?"))
+                    .doesNotContain(MARK, "took too long", "got no reply");
+
+            assertThat(replies).hasSize(2).noneMatch(String::isBlank);
+            assertThat(chat.requests().getLast().text())
+                    .contains(APPROACH, "the weather")
+                    .doesNotContain("class Solution");
+        } finally {
+            llama.destroyForcibly().waitFor();
+        }
+    }
+
+    /// Without the relay's limit, it takes longer than Onsite waits.
+    @Tag("long")
+    @Timeout(900)
+    @Test
+    void aVerySmallModelGetsNoVote() throws Exception {
+        String round = post("/mocks/single", Map.of("type", "behavioral"));
+        say(round, "/answer", "I gave each price a version, and refunds fell by half.");
+        post(round + "/end", Map.of());
+        post(round + "/predict", Map.of("guess", "yes"));
+        String read = round.replace("/interview/session/", "/read/round/");
+        int port = freePort();
+        Process llama = llama(port);
+        try (HttpClient client = HttpClient.newHttpClient()) {
+            List<String> replies = relay(client, port, 100);
+            post(read + "/server", Map.of("host", URI.create(chat.address()).getAuthority()));
+            String shown = page(read);
+            while (shown.contains("tiny is taking the exam.")) {
+                shown = page(post(read + "/wait", Map.of()));
+            }
+
+            assertThat(replies).as("one try, and one correction").hasSize(2);
+            assertThat(shown).contains("skipped questions or made up quotes", "First, the model takes an exam");
+            assertThat(page(round)).contains("No vote yet.");
+        } finally {
+            llama.destroyForcibly().waitFor();
+        }
+    }
+
+    /// Passes requests on to a real model, and ends its replies early to keep a test short.
+    ///
+    /// @return the replies, as they arrive
+    private List<String> relay(HttpClient client, int port, int tokens) throws IOException {
+        List<String> replies = new CopyOnWriteArrayList<>();
+        chat.behave(request -> {
+            String body = ((ObjectNode) request.body().deepCopy())
+                    .put("max_tokens", tokens)
+                    .toString();
+            HttpResponse<String> response = client.send(
+                    HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + request.path()))
+                            .header("Authorization", request.authorization())
+                            .POST(HttpRequest.BodyPublishers.ofString(body))
+                            .build(),
+                    HttpResponse.BodyHandlers.ofString());
+            replies.add(new ObjectMapper()
+                    .readTree(response.body())
+                    .at("/choices/0/message/content")
+                    .asText());
+            return new ChatServer.Response(
+                    response.statusCode(),
+                    response.body().replace("\"finish_reason\":\"length\"", "\"finish_reason\":\"stop\""));
+        });
+        waitAtMost(200);
+        return replies;
+    }
+
+    private static int freePort() throws IOException {
+        try (var free = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
+            return free.getLocalPort();
+        }
+    }
+
+    /// llama.cpp's server with SmolLM2, once it listens.
+    private static Process llama(int port) throws IOException {
+        Path folder = TestModels.FOLDER.resolve("chat");
+        Path own = folder.resolve("server/bin/llama-server");
+        assertThat(folder.resolve("model.gguf"))
+                .as("./check install fetches it")
+                .exists();
+        String options = "--host 127.0.0.1 --threads 1 --ctx-size 8192 --parallel 1 --temp 0";
+        var builder = new ProcessBuilder(Files.exists(own) ? own.toString() : "llama-server");
+        builder.command().addAll(List.of("--model", folder.resolve("model.gguf").toString()));
+        builder.command().addAll(List.of((options + " --port " + port + " --api-key " + KEY).split(" ")));
+        Process llama = builder.redirectErrorStream(true).start();
+        BufferedReader output = llama.inputReader(StandardCharsets.UTF_8);
+        assertThat(output.lines().anyMatch(line -> line.contains("server is listening")))
+                .isTrue();
+        return llama;
+    }
+}

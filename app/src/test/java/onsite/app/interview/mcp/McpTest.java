@@ -1,0 +1,452 @@
+package onsite.app.interview.mcp;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.modelcontextprotocol.client.McpSyncClient;
+import io.modelcontextprotocol.spec.McpSchema;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import onsite.app.ApiClient;
+import onsite.app.RecordedCandidate.MovedClock;
+import onsite.app.Server;
+import onsite.app.ServerProcess;
+import onsite.app.TestContent;
+import onsite.app.TestContext;
+import onsite.app.interview.reading.ScriptedReader;
+import onsite.app.interview.tutor.TutorFixture;
+import onsite.app.platform.rounds.RoundState;
+import onsite.app.platform.store.SessionId;
+import onsite.app.platform.store.Store;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// `onsite mcp` in a process of its own, driven by the SDK's client as an assistant would drive it.
+@Tag("slow")
+@Timeout(300)
+class McpTest {
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final MovedClock CLOCK = new MovedClock();
+    private static final String STORY = "Last May, prices in Zürich went stale. I gave each price a version.";
+
+    @TempDir
+    private static Path home;
+
+    private static Server server;
+    private static ApiClient api;
+    private static McpSyncClient client;
+
+    @BeforeAll
+    static void start() {
+        server = newServer();
+        api = new ApiClient(server);
+        client = McpApp.connect(home);
+    }
+
+    private static Server newServer() {
+        return Server.start(TestContext.of(home, System.err, CLOCK), 0);
+    }
+
+    private static ProcessBuilder command() {
+        return ServerProcess.command(home, List.of(), List.of(), "mcp");
+    }
+
+    @AfterAll
+    static void stop() {
+        client.closeGracefully();
+        server.close();
+    }
+
+    private static String call(String tool, Map<String, Object> arguments) {
+        return McpApp.result(client, tool, arguments, false);
+    }
+
+    private static String error(String tool, Map<String, Object> arguments) {
+        return McpApp.result(client, tool, arguments, true);
+    }
+
+    private static String find(String regex, String text) {
+        Matcher found = Pattern.compile(regex).matcher(text);
+        assertThat(found.find()).as("%s in %s", regex, text).isTrue();
+        return found.group(1);
+    }
+
+    private static void post(String path, Map<String, String> fields) throws Exception {
+        HttpResponse<String> response = api.form(path, fields);
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(303);
+    }
+
+    private record Round(String id) {
+        static Round of(String opening) {
+            return new Round(find("The round's id is (\\w+)", opening));
+        }
+
+        String say(String words) {
+            return call("say", Map.of("round", id, "words", words));
+        }
+
+        String act(String action, Map<String, String> fields) {
+            return call("act", Map.of("round", id, "action", action, "fields", fields));
+        }
+
+        String end() {
+            return call("end_round", Map.of("round", id));
+        }
+
+        Map<String, Object> reading(String reply) throws IOException {
+            return Map.of("round", id, "reply", JSON.readValue(reply, Object.class));
+        }
+
+        /// What only the candidate does, in the browser.
+        void confirm() throws Exception {
+            String page = api.get("/read/round/" + id).body();
+            assertThat(page).contains("Were these your words?", STORY);
+            post("/read/round/" + id + "/confirm", Map.of("version", find("name=\"version\" value=\"(\\w+)\"", page)));
+        }
+
+        void guess() throws Exception {
+            post("/interview/session/" + id + "/predict", Map.of("guess", "yes"));
+        }
+    }
+
+    private static Round behavioral() {
+        return Round.of(call("start_round", Map.of("kind", "behavioral")));
+    }
+
+    @Test
+    void itListsItsToolsAndItsPrompt() {
+        assertThat(client.listTools().tools())
+                .extracting(McpSchema.Tool::name)
+                .containsExactlyInAnyOrder(
+                        "start_round",
+                        "say",
+                        "act",
+                        "run",
+                        "end_round",
+                        "submit_reading",
+                        "answer_follow_ups",
+                        "get_result",
+                        "tutor");
+        assertThat(client.listTools().tools()).allSatisfy(tool -> {
+            assertThat(tool.annotations().destructiveHint()).isFalse();
+            assertThat(JSON.valueToTree(tool.inputSchema()).path("properties").findValuesAsText("type"))
+                    .as("some clients refuse an object without properties")
+                    .doesNotContain("object");
+        });
+        assertThat(client.listPrompts().prompts())
+                .extracting(McpSchema.Prompt::name)
+                .containsExactly("interview");
+        var request = McpSchema.GetPromptRequest.builder("interview")
+                .arguments(Map.of("what", "an Amazon loop"))
+                .build();
+        assertThat(client.getPrompt(request).messages())
+                .singleElement()
+                .asString()
+                .contains("an Amazon loop", "start_round");
+    }
+
+    @Test
+    void aBehavioralRoundGetsItsVoteOnceTheCandidateHasConfirmedTheirWords() throws Exception {
+        Round round = behavioral();
+        var probe = Map.of("topic", "own", "quote", "each price a version", "ask", "Where did you keep it?");
+        assertThat(call("say", Map.of("round", round.id(), "words", STORY, "turn", Map.of("probe", probe))))
+                .as("the question, which the story has skipped ahead to, and the probe")
+                .matches("Interviewer: .+\n\nInterviewer: Where did you keep it\\?");
+
+        String request = round.end();
+        assertThat(call(
+                        "submit_reading",
+                        round.reading(ScriptedReader.missing("result").reply(request))))
+                .contains("1. (", "How did it end?");
+        assertThat(error("answer_follow_ups", Map.of("round", round.id(), "replies", List.of("One.", "Two."))))
+                .contains("1 open question,");
+        String again =
+                call("answer_follow_ups", Map.of("round", round.id(), "replies", List.of("Refunds fell by half.")));
+        assertThat(again).contains(STORY, "Refunds fell by half.");
+        assertThat(error("submit_reading", round.reading(ScriptedReader.CONVINCED.reply(request))))
+                .contains("current request");
+        assertThat(call(
+                        "submit_reading",
+                        round.reading(ScriptedReader.missing("lesson").reply(again))))
+                .contains("confirmed the transcript at http://127.0.0.1");
+
+        round.guess();
+        post("/read/round/" + round.id() + "/confirm", Map.of("version", "stale"));
+        assertThat(api.get("/interview/session/" + round.id()).body()).contains("No vote yet.", "Check the transcript");
+        assertThat(round.end()).doesNotContain("Yes");
+        round.confirm();
+        assertThat(round.end())
+                .startsWith("Yes\nYou didn't answer every follow-up question.")
+                .contains("9 of 11", "Where did you keep it?", "Lesson: Name one thing");
+        assertThat(api.get("/interview/session/" + round.id()).body()).contains("Read by your assistant.");
+    }
+
+    @Test
+    void anIntroductionIsNotReadAsTheStory() {
+        Round round = behavioral();
+        assertThat(round.say("Sure. I'm a backend engineer at a bakery.")).contains("Let's get started.");
+        round.say(STORY);
+
+        assertThat(round.end()).contains(STORY).doesNotContain("at a bakery");
+    }
+
+    @Test
+    void aRequestCanBeReadInPagesAndAnsweredAsText() {
+        Round round = behavioral();
+        round.say(STORY);
+        String request = round.end();
+
+        var paged = new StringBuilder();
+        for (int page = 1; paged.length() < request.length(); page++) {
+            String text = call("get_result", Map.of("page", page));
+            assertThat(text).hasSizeLessThan(8_000);
+            paged.append(text);
+        }
+        assertThat(paged).hasToString(request);
+        assertThat(call(
+                        "submit_reading",
+                        Map.of("round", round.id(), "reply", ScriptedReader.CONVINCED.reply(request))))
+                .contains("The reading is done");
+    }
+
+    /// Writes the lines itself, because the SDK's client can't send in parallel either.
+    @Test
+    @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void nullMeansLeftOutAndParallelCallsAreAllAnswered() throws Exception {
+        Round round = behavioral();
+        Process process = command().start();
+        try (var out = new PrintStream(process.getOutputStream(), true, StandardCharsets.UTF_8);
+                var in = process.inputReader(StandardCharsets.UTF_8)) {
+            out.print("""
+                    {"jsonrpc":"2.0","id":0,"method":"initialize","params":{"protocolVersion":"2025-11-25","capabilities":{},"clientInfo":{"name":"test","version":"1"}}}
+                    {"jsonrpc":"2.0","method":"notifications/initialized"}
+                    """);
+            assertThat(in.readLine()).contains("serverInfo");
+            out.print(line(1, "say", "{'round':'%s','words':'It was May.','turn':null}".formatted(round.id())));
+            assertThat(in.readLine()).contains("Candidate: It was May.");
+            out.print(line(2, "say", "{'round':'%s','words':null}".formatted(round.id())));
+            assertThat(in.readLine()).contains("\"isError\":true", "words");
+
+            for (int first = 100; first < 1300; first += 12) {
+                List<Integer> sent = IntStream.range(first, first + 12).boxed().toList();
+                out.print(sent.stream()
+                        .map(id -> line(id, "end_round", "{'round':'none'}"))
+                        .collect(Collectors.joining()));
+                List<Integer> answered = new ArrayList<>();
+                while (answered.size() < sent.size()) {
+                    answered.add(JSON.readTree(in.readLine()).path("id").asInt());
+                }
+                assertThat(answered).hasSameElementsAs(sent);
+            }
+        } finally {
+            process.destroyForcibly();
+            round.end(); // an open round would turn the tutor off for the other tests
+        }
+    }
+
+    /// @param arguments JSON with single quotes
+    private static String line(int id, String tool, String arguments) {
+        return "{'jsonrpc':'2.0','id':%d,'method':'tools/call','params':{'name':'%s','arguments':%s}}\n"
+                .formatted(id, tool, arguments)
+                .replace('\'', '"');
+    }
+
+    @Test
+    void aFlatteringAssistantGetsNoVote() throws Exception {
+        Round round = behavioral();
+        round.say(STORY);
+
+        assertThat(error("submit_reading", round.reading(ScriptedReader.flattery(round.end()))))
+                .contains("didn't pass the exam", "another reader");
+        round.guess();
+        assertThat(api.get("/interview/session/" + round.id()).body()).contains("Nobody has read your answers.");
+    }
+
+    @Test
+    void mistakesGetASentenceThatSaysWhatToDo() throws Exception {
+        assertThat(error("end_round", Map.of("round", "0".repeat(26))))
+                .contains("no round with this id", "start_round");
+        assertThat(error("end_round", Map.of("round", "the last one"))).contains("isn't the id of a round");
+        assertThat(error("start_round", Map.of("company", "Acme"))).contains("doesn't know this company");
+
+        Round round = behavioral();
+        assertThat(error("run", Map.of("round", round.id()))).contains("nothing to run");
+        assertThat(error("act", Map.of("round", round.id(), "action", "go", "fields", "design")))
+                .contains("as a JSON object");
+        assertThat(error("start_round", Map.of("kind", "chess"))).contains("behavioral");
+        assertThat(error("submit_reading", round.reading("{}"))).contains("Call end_round first");
+        round.end();
+        assertThat(error("say", Map.of("round", round.id(), "words", "One more thing.")))
+                .contains("The round is over");
+    }
+
+    @Test
+    void itSaysWhenOnsiteIsNotRunningAndGoesOnAfterARestart() {
+        Round round = behavioral();
+        server.close();
+        try {
+            assertThat(error("say", Map.of("round", round.id(), "words", STORY)))
+                    .contains("Onsite isn't running", "./onsite");
+        } finally {
+            server = newServer();
+            api = new ApiClient(server);
+        }
+        assertThat(round.say(STORY)).contains("Interviewer: ");
+        round.end();
+    }
+
+    @Test
+    void itExitsWhenItsInputClosesAndPrintsNothingElse() throws Exception {
+        Process process = command().start();
+        try {
+            process.getOutputStream().close();
+
+            assertThat(process.waitFor(2, TimeUnit.MINUTES)).isTrue();
+            assertThat(process.exitValue()).isZero();
+            assertThat(process.getInputStream()).isEmpty();
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+
+    @Tag("long")
+    @Test
+    void aWholeAmazonLoopEndsInADecision() throws Exception {
+        List<String> votes = new ArrayList<>();
+        String opening = call("start_round", Map.of("company", "Amazon", "level", "senior", "seed", 7));
+        assertThat(error("start_round", Map.of("after", Round.of(opening).id())))
+                .isNotBlank();
+        while (!opening.contains("That was the last round")) {
+            Round round = Round.of(opening);
+            int questions = Integer.parseInt(find("question 1 of (\\d+)", opening));
+            String screen = opening;
+            for (int i = 0; i < questions; i++) {
+                answer(round, i, screen);
+                screen = round.act("next_question", Map.of());
+            }
+            String step = round.end();
+            assertThat(call("submit_reading", round.reading(ScriptedReader.CONVINCED.reply(step))))
+                    .contains("confirmed the transcript");
+            round.confirm();
+            assertThat(round.end()).as("the result waits for the guess").contains("first guesses");
+            round.guess();
+            votes.add(round.end().lines().findFirst().orElseThrow());
+            opening = call("start_round", Map.of("after", round.id()));
+        }
+
+        assertThat(votes.remove(3)).as("perfect words don't pay for the design").isIn("No", "Strong no");
+        assertThat(votes).hasSize(5).allMatch(vote -> vote.matches("Yes|Strong yes"));
+        String loop = api.get(find("href=\"(/mocks/\\w{26})", api.get("/mocks").body()))
+                .body();
+        assertThat(loop).containsPattern("Round 4.* voted (strong )?no").doesNotContain("Nobody has read");
+    }
+
+    private static void answer(Round round, int item, String screen) throws Exception {
+        if (screen.contains("- approach:")) {
+            code(round, item, screen);
+        } else if (screen.contains("- estimate:")) {
+            design(round);
+        } else {
+            assertThat(round.say(STORY)).startsWith("Interviewer: ");
+        }
+    }
+
+    private static void code(Round round, int item, String screen) throws Exception {
+        Path problem;
+        try (Store store = Store.open(home.resolve("onsite.db"))) {
+            RoundState state = RoundState.of(store.journal()
+                            .sessions()
+                            .of(SessionId.of(round.id()).orElseThrow()))
+                    .orElseThrow();
+            problem = TestContent.FEW.resolve(
+                    "problems/" + state.items().get(item).exercise().slug().text());
+        }
+        assertThat(call(
+                        "say",
+                        Map.of(
+                                "round",
+                                round.id(),
+                                "words",
+                                "How big can it get?",
+                                "turn",
+                                Map.of("facts", List.of("1000")))))
+                .contains("rely on");
+        boolean isCache = problem.endsWith("lru-cache");
+        String time = isCache ? "1" : "n";
+        String plan = isCache ? "I keep a hash map and a linked list." : "I go through the input once.";
+        round.act("approach", Map.of("text", plan, "time", time, "space", "n"));
+        String input = isCache ? "LRUCache(1)\nput(1, 2)\nget(1)" : find("(?s)```example\n(.*?)\nanswer = ", screen);
+        round.act("test", Map.of("input", input, "expected", isCache ? "2" : find("\nanswer = (.*)", screen)));
+        String source = Files.readString(problem.resolve("submissions/accepted/solution.py"));
+
+        String verdict =
+                call("run", Map.of("round", round.id(), "language", "python", "source", source, "submit", true));
+        while (verdict.contains("still working")) {
+            verdict = call("get_result", Map.of("call", Integer.parseInt(find("call = (\\d+)", verdict))));
+        }
+        assertThat(verdict).contains("passes all the tests").doesNotContain("cpuMicros", "measured");
+        round.act("complexity", Map.of("time", time, "space", "n"));
+    }
+
+    /// A URL shortener without a cache, which costs the round its yes.
+    private static void design(Round round) {
+        String links = find("- (.*) new links a day", round.act("go", Map.of("step", "estimate")));
+        round.act("estimate", Map.of("id", "requests", "text", links + " * 101 / 86400 * 2"));
+        round.act("estimate", Map.of("id", "codes", "text", links + " * 365 * 5"));
+        CLOCK.pass(Duration.ofMinutes(20)); // or a design that fails a high load would end too early for a vote
+        round.act("note", Map.of("api", "POST /links returns a code.", "data", "One table, keyed by code."));
+        call("run", Map.of("round", round.id(), "source", """
+                components:
+                  web: {kind: service, machines: 2, calls: [links]}
+                  links: {kind: database, machines: 2}
+                """, "submit", true));
+        round.act("go", Map.of("step", "deep-dive")); // with a high load, the interviewer objects once
+        assertThat(round.act("predict", Map.of("errors", "0", "latency", "25"))).contains("The simulation: ");
+        for (int dive = 0; dive < 4; dive++) {
+            round.say("The other machine takes over.");
+            round.act("next_dive", Map.of());
+        }
+    }
+
+    @Tag("long")
+    @Test
+    void theTutorGetsTheEvidenceButNoSecretsAndItsInputIsRun() throws Exception {
+        String source = "class Solution:\n    def single_number(self, nums):\n        return nums[0]\n";
+        api.post("/api/v1/submissions", ApiClient.body("single-number", "python", source));
+        var arguments = new HashMap<String, Object>(
+                Map.of("exercise", server.address() + "/problems/single-number#tutor", "words", "Why?"));
+        assertThat(call("tutor", arguments))
+                .contains("return nums[0]", "your code gives")
+                .doesNotContainIgnoringCase("repair", "xor");
+
+        arguments.put("turn", TutorFixture.nudge().put("input", "nums = [4]").toString());
+        assertThat(error("tutor", arguments)).contains("gets right");
+        arguments.put(
+                "turn", TutorFixture.blaming(3).put("input", "nums = [4, 4, 9]").toString());
+        assertThat(call("tutor", arguments))
+                .containsSubsequence("Checked by Onsite", "gives `4`", "not checked", "See line 3", "counts as a hint");
+
+        assertThat(call("tutor", Map.of("exercise", "lesson:retries", "words", "Why?")))
+                .contains("jitter");
+        assertThat(error("tutor", Map.of("exercise", "no such thing", "words", "Why?")))
+                .contains("no exercise");
+    }
+}

@@ -1,0 +1,71 @@
+package onsite.app.platform.completion;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import onsite.app.ApiClient;
+import onsite.app.Server;
+import onsite.app.TestContext;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// The judge knows every name that the editor suggests as needing no import.
+@Tag("long")
+class ProvidedNamesTest {
+    @TempDir
+    private static Path home;
+
+    private static Server server;
+    private static ApiClient api;
+
+    @BeforeAll
+    static void start() {
+        server = Server.start(TestContext.of(home, System.err), 0);
+        api = new ApiClient(server);
+    }
+
+    @AfterAll
+    static void stop() {
+        server.close();
+    }
+
+    private static List<String> names(String language) throws Exception {
+        JsonNode table = ApiClient.json(api.get("/api/v1/library/" + language));
+        return table.path("(provided)").propertyStream().map(Map.Entry::getKey).toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "python | heappush | NAME; | class Solution:~ def twoSum(self, nums, target): USES return [0, 0]",
+                "java | HashMap | NAME.class.getName(); | class Solution { int[] twoSum(int[] a, int t) { USES return new int[2]; } }",
+                "javascript | MinHeap | NAME.toString(); | function twoSum(a, t) { USES return [0, 0]; }",
+                "cpp | vector | ~#ifndef NAME~using ::NAME;~#endif~ | struct Solution { vector<int> twoSum(vector<int>& a, int t) { USES return {0, 0}; } };"
+            })
+    void codeThatUsesEveryNameRunsToItsEnd(String language, String example, String use, String solution)
+            throws Exception {
+        List<String> names = names(language);
+        String uses = names.stream().map(name -> use.replace("NAME", name)).collect(Collectors.joining());
+        String source = solution.replace("USES", uses).replace('~', '\n');
+
+        JsonNode result = ApiClient.json(api.post("/api/v1/submissions", ApiClient.body("two-sum", language, source)));
+
+        assertThat(names).contains(example);
+        assertThat(result.path("verdict").asText()).as("%s", result).isEqualTo("WA");
+    }
+
+    @Test
+    void goHasThePackagesThatTheJudgeImports() throws Exception {
+        assertThat(names("go")).contains("heap", "sort", "strconv");
+    }
+}

@@ -1,0 +1,90 @@
+package onsite.app.platform.editor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayInputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import onsite.app.ContractType;
+import onsite.app.ExerciseContract;
+import onsite.app.platform.practice.ExerciseRegistry;
+import onsite.app.platform.rounds.ImportedRoundValidator;
+import onsite.app.platform.store.ExportArchive;
+import onsite.app.platform.store.HintLog;
+import onsite.app.platform.store.SessionId;
+import onsite.exercise.ExerciseId;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/// Every exercise type with hints reveals them in order, and remembers them.
+@Tag("slow")
+final class HintContractTest extends ExerciseContract {
+
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "KATA")
+    void hintsComeInOrderAndADoubleClickIsHarmless(ContractType type) throws Exception {
+        ExerciseId exercise = fresh(type);
+        int tooEarly = type == ContractType.LAB || type == ContractType.OBJECT_DESIGN ? 404 : 409;
+
+        assertThat(api.form(hint(exercise, 1), Map.of()).statusCode()).isEqualTo(tooEarly);
+        assertThat(hintsShown(exercise)).isEmpty();
+
+        post(hint(exercise, 0));
+        List<String> first = hintsShown(exercise);
+        post(hint(exercise, 0));
+        assertThat(hintsShown(exercise)).hasSize(1).isEqualTo(first);
+
+        post(hint(exercise, 1));
+        post(hint(exercise, 0));
+        assertThat(hintsShown(exercise)).hasSize(2).doesNotHaveDuplicates().startsWith(first.getFirst());
+        assertThat(server.store().journal().hints().steps(HintLog.name(exercise)))
+                .hasSize(2);
+
+        // A round hides them, and records those that are opened again.
+        SessionId round = startRound(type.round, exercise);
+        assertThat(hintsShown(exercise)).isEmpty();
+        post(hint(exercise, 0));
+        post(hint(exercise, 0));
+        assertThat(hintsShown(exercise)).isEqualTo(first);
+        assertThat(server.store().journal().hints().steps(HintLog.name(exercise)))
+                .hasSize(3);
+
+        endRound(round);
+        assertThat(hintsShown(exercise)).hasSize(2);
+    }
+
+    /// Once they do, the two tests of hints must include them.
+    @Test
+    void katasHaveNoHints() throws Exception {
+        ExerciseId kata = ContractType.KATA.original();
+
+        assertThat(page(kata)).doesNotContain("Show hint");
+        assertThat(api.form(hint(kata, 0), Map.of()).statusCode()).isEqualTo(404);
+    }
+
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "KATA")
+    void anImportedExportKeepsTheRevealedHints(ContractType type) throws Exception {
+        ExerciseId exercise = fresh(type);
+        post(hint(exercise, 0));
+        post(hint(exercise, 1));
+
+        var export = new ByteArrayInputStream(get("/export.json").getBytes(StandardCharsets.UTF_8));
+        new ExportArchive(elsewhere, elsewhere.journal(), ImportedRoundValidator::complaint).read(export, "The export");
+
+        HintLog.Revealed imported = elsewhere.journal().hints().of(HintLog.name(exercise));
+        assertThat(imported.hints()).containsExactly(0, 1);
+        assertThat(imported.editorial()).isFalse();
+    }
+
+    private String hint(ExerciseId exercise, int number) {
+        return ExerciseRegistry.address(exercise) + "/hints/" + number;
+    }
+
+    private List<String> hintsShown(ExerciseId exercise) throws Exception {
+        return all("<li id=\"hint-\\d+\"[^>]*>(.*?)</li>", page(exercise));
+    }
+}

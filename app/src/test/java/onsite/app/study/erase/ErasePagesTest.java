@@ -1,0 +1,178 @@
+package onsite.app.study.erase;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import onsite.app.ApiClient;
+import onsite.app.FeatureRegistry;
+import onsite.app.Ran;
+import onsite.app.Server;
+import onsite.app.TestContent;
+import onsite.app.platform.command.CommandContext;
+import onsite.app.platform.practice.CardMarkup;
+import onsite.app.platform.store.CardPicture;
+import onsite.app.platform.store.CustomCard;
+import onsite.app.platform.store.Erasable;
+import onsite.app.platform.store.ExerciseNote;
+import onsite.app.platform.store.ImportReceipt;
+import onsite.app.platform.store.Journal;
+import onsite.app.platform.store.JournalEntryKind;
+import onsite.app.platform.store.PersonalList;
+import onsite.app.platform.store.TutorExchange;
+import onsite.app.platform.terminal.Terminal;
+import onsite.app.platform.web.EraseLink;
+import onsite.exercise.ExerciseId;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Erases things in the browser and in a terminal, beside a running server.
+class ErasePagesTest {
+    private static final ExerciseId TWO_SUM = ExerciseId.of("two-sum");
+    private static final Instant EARLIER = Instant.parse("2026-03-02T12:00:00Z");
+
+    @TempDir
+    private static Path home;
+
+    private static Server server;
+    private static ApiClient api;
+    private static Journal journal;
+
+    @BeforeAll
+    static void start() {
+        var context = new CommandContext(
+                Terminal.of(System.out, System.err, false, false, Map.of()),
+                Map.of("ONSITE_HOME", home.toString()),
+                home,
+                TestContent.FEW,
+                Optional.empty(),
+                Clock.systemUTC(),
+                FeatureRegistry.ALL);
+        server = Server.start(context, 0);
+        api = new ApiClient(server);
+        journal = server.store().journal();
+    }
+
+    @AfterAll
+    static void stop() {
+        server.close();
+    }
+
+    private static Ran run(String... words) {
+        return Ran.of(
+                Map.of("ONSITE_HOME", home.toString()),
+                home,
+                TestContent.FEW,
+                Optional.empty(),
+                Clock.systemUTC(),
+                _ -> 0,
+                words);
+    }
+
+    private static String html(String path) throws Exception {
+        HttpResponse<String> response = api.get(path);
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+        return response.body();
+    }
+
+    /// Goes from the overview through the confirmation.
+    private static void erase(String address, String question, String secret) throws Exception {
+        assertThat(html("/erase")).contains(address);
+        assertThat(html(address))
+                .contains(question, "undo this", "Older backups and exports still hold it", "action=\"" + address);
+        assertThat(html("/export.json")).contains(secret);
+
+        HttpResponse<String> erased = api.form(address, Map.of());
+
+        assertThat(html(erased.headers().firstValue("Location").orElseThrow()))
+                .contains("Erased the ")
+                .doesNotContain(address);
+        assertThat(html("/export.json")).doesNotContain(secret);
+        assertThat(api.get(address).statusCode()).isEqualTo(404);
+        assertThat(api.form(address, Map.of()).statusCode()).isEqualTo(404);
+    }
+
+    @Test
+    void aClearedNoteStaysErasedAfterARestore() throws Exception {
+        var notes = journal.entries(JournalEntryKind.NOTE);
+        notes.put(TWO_SUM.text(), new ExerciseNote("private note"), EARLIER);
+        assertThat(run("backup").exit()).isZero();
+        notes.remove(TWO_SUM.text(), EARLIER);
+        assertThat(html("/setup")).contains("href=\"/erase\"");
+        assertThat(html("/erase")).contains("Deleted on 2026-03-0").doesNotContain("private note");
+
+        erase(EraseLink.note(TWO_SUM), "Erase your note on Two Sum?", "private note");
+
+        assertThat(run("restore").out()).startsWith("What you erased stays erased.");
+        assertThat(html("/export.json")).doesNotContain("private note");
+    }
+
+    @Test
+    void aDeletedListCanNoLongerBeRestored() throws Exception {
+        var lists = journal.entries(JournalEntryKind.OWN_LIST);
+        lists.put("mine", new PersonalList("Private list", "1", List.of("two-sum"), List.of()), EARLIER);
+        lists.remove("mine", EARLIER);
+
+        erase(EraseLink.list("mine"), "Erase your list Private list?", "Private list");
+
+        assertThat(api.form("/lists/mine/restore", Map.of()).statusCode()).isEqualTo(404);
+    }
+
+    @Test
+    void theTutorsPanelLinksToTheErasure() throws Exception {
+        journal.hints().record(TWO_SUM, new TutorExchange("private question", "", "", "", List.of(), false), EARLIER);
+        String address = EraseLink.conversation(TWO_SUM);
+        assertThat(html("/tutor/two-sum")).contains("private question", address);
+
+        erase(address, "Erase your conversation with the tutor about Two Sum?", "private question");
+
+        assertThat(html("/tutor/two-sum")).doesNotContain("private question");
+    }
+
+    @Test
+    void anUndoneImportTakesItsPictureWithIt() throws Exception {
+        byte[] svg = "<svg>private picture</svg>".getBytes(UTF_8);
+        String name = CardPicture.nameOf(svg).orElseThrow();
+        ImportReceipt receipt = journal.imports().begin("1 card", EARLIER);
+        var _ = journal.entries(JournalEntryKind.CARD_PICTURE)
+                .addMissing(Map.of(name, CardPicture.of(svg)), receipt.at());
+        var _ = journal.entries(JournalEntryKind.OWN_CARD)
+                .addMissing(Map.of("a", new CustomCard("Why?", "![](" + name + ")")), receipt.at());
+        String address = EraseLink.of(Erasable.Type.IMPORT, receipt.id());
+        assertThat(api.form(address, Map.of()).statusCode()).isEqualTo(404);
+        assertThat(api.form("/import/undo", Map.of("id", receipt.id())).body()).contains(address);
+        assertThat(api.get(CardMarkup.PICTURES_PATH + name).statusCode()).isEqualTo(200);
+
+        erase(address, "Erase the undone import of 1 card?", Base64.getEncoder().encodeToString(svg));
+
+        assertThat(api.get(CardMarkup.PICTURES_PATH + name).statusCode()).isEqualTo(404);
+    }
+
+    @Test
+    void aScriptErasesAnUndoneImportOnlyWithYes() throws Exception {
+        Path cards = Files.writeString(home.resolve("cards.txt"), "Private card?\tYes.");
+        assertThat(run("import", cards.toString()).out()).startsWith("Added 1 card.");
+        Ran.assertRefused(run("import", "--erase", "--yes"), "no undone import");
+        Ran.assertRefused(run("import", "--erase", "--undo"), "after --undo");
+        assertThat(run("import", "--undo").exit()).isZero();
+
+        assertThat(run("import", "--erase").out())
+                .contains("the undone import of 1 card from cards.txt", "can't undo", "add --yes");
+        assertThat(html("/export.json")).contains("Private card?");
+
+        assertThat(run("import", "--erase", "--yes").out())
+                .startsWith("Erased ")
+                .contains("Older backups");
+        assertThat(html("/export.json")).doesNotContain("Private card?", "cards.txt");
+    }
+}

@@ -1,0 +1,162 @@
+package onsite.app.study.lists;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import onsite.app.ApiClient;
+import onsite.app.Server;
+import onsite.app.TestContext;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// Practice, its lists and search, as a browser gets them.
+@Tag("slow")
+@Timeout(120)
+class ListsTest {
+    @TempDir
+    private static Path home;
+
+    private static Server server;
+    private static ApiClient api;
+
+    @BeforeAll
+    static void start() {
+        server = Server.start(TestContext.of(home, System.err), 0);
+        api = new ApiClient(server.address());
+    }
+
+    @AfterAll
+    static void stop() {
+        server.close();
+    }
+
+    private static List<String> all(String pattern, String address) throws Exception {
+        HttpResponse<String> page = api.get(address);
+        assertThat(page.statusCode()).as(address).isEqualTo(200);
+        return Pattern.compile(pattern)
+                .matcher(page.body())
+                .results()
+                .map(match -> match.group(1))
+                .toList();
+    }
+
+    private static List<String> items(String address) throws Exception {
+        return all("<li[^>]*><a href=\"([^\"]+)\"", address);
+    }
+
+    @Test
+    void practiceHasATileAndATabForEachKind() throws Exception {
+        List<String> kinds = List.of(
+                "/problems",
+                "/practice/levels",
+                "/practice/sql",
+                "/practice/reviews",
+                "/practice/kata",
+                "/practice/object",
+                "/practice/lab",
+                "/systems",
+                "/incidents",
+                "/questions",
+                "/practice/card");
+
+        assertThat(items("/practice")).isEqualTo(kinds);
+        for (String kind : kinds) {
+            assertThat(all("<a href=\"([^\"]+)\" aria-current=\"page\">[A-Z]", kind))
+                    .containsExactly(kind);
+            assertThat(items(kind)).as(kind).isNotEmpty();
+        }
+    }
+
+    @Test
+    void reviewsAndAssistedRoundsShareAList() throws Exception {
+        assertThat(api.get("/practice/reviews").body())
+                .contains("/reviews/problems", "/reviews/threads", "/assisted/payouts");
+    }
+
+    @Test
+    void systemsAreDesignedAndRunFromOneList() throws Exception {
+        assertThat(api.get("/systems").body()).contains("/design/news-feed", "/systems/news-feed");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10, 10", "25, 25", "7,", "soon,"})
+    void onlyMinutesThatPracticeOffersAreRemembered(String asked, @Nullable String kept) throws Exception {
+        HttpResponse<String> page = api.get("/practice?minutes=" + asked);
+
+        assertThat(page.statusCode()).isEqualTo(200);
+        assertThat(page.headers().firstValue("Set-Cookie").map(cookie -> cookie.replaceAll("^[^=]*=|;.*", "")))
+                .isEqualTo(Optional.ofNullable(kept));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "/practice/problem, /problems",
+        "/practice/own, /problems",
+        "/practice/assisted, /practice/reviews",
+        "/practice/design, /systems",
+        "/practice/question, /questions",
+        "/practice/story, /questions",
+        "/problems?q=two+sum, /search?q=two+sum",
+        "/problems?q=two&sort=name&dir=desc, /search?q=two"
+    })
+    void anOldAddressLeadsToTheRightPage(String old, String now) throws Exception {
+        assertThat(api.get(old).headers().firstValue("Location")).hasValue(now);
+        assertThat(api.get(now).statusCode()).isEqualTo(200);
+    }
+
+    @Test
+    void anOldAddressWithFiltersStillFilters() throws Exception {
+        assertThat(items("/problems?category=hash-tables&difficulty=easy&sort=name&dir=desc"))
+                .contains("/problems/two-sum")
+                .doesNotContain("/problems/lru-cache", "/problems/bit-count");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "two+sum, /problems/two-sum",
+        "tow+sum, /problems/two-sum",
+        "two+sums, /problems/two-sum",
+        "dinning+philosofers, /kata/dining-philosophers",
+        "parkng+lot, /object/parking-lot",
+        "two+clicks+at+once, /kata/hit-counter",
+        "decimall, /problems/add-two-numbers",
+        "stripe, /mocks#stripe",
+        "gogle, /mocks#google",
+        "conflict+with+a+cowroker, /questions/",
+        "threads, /practice/kata"
+    })
+    void searchFindsWhatWasMeant(String typed, String first) throws Exception {
+        assertThat(items("/search?q=" + typed)).first().asString().startsWith(first);
+    }
+
+    @Test
+    void searchSaysWhenItCorrectedAWord() throws Exception {
+        assertThat(api.get("/search?q=cahce").body()).contains("for “cache”", "You typed “cahce”");
+        assertThat(api.get("/search?q=cache").body()).doesNotContain("You typed");
+    }
+
+    @Test
+    void aWordFindsEveryKindAndCardsComeAfterExercises() throws Exception {
+        assertThat(items("/search?q=cache"))
+                .extracting(address -> address.replaceAll("^/|[/?#].*", ""))
+                .startsWith("problems", "kata")
+                .containsSubsequence("systems", "questions", "review");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"''", "%3F%21", "qqqqzzzz", "987654"})
+    void nonsenseFindsNothing(String typed) throws Exception {
+        assertThat(items("/search?q=" + typed)).isEmpty();
+    }
+}

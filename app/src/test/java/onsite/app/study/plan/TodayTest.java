@@ -1,0 +1,241 @@
+package onsite.app.study.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import onsite.app.ApiClient;
+import onsite.app.RecordedCandidate.MovedClock;
+import onsite.app.RecordedPractice;
+import onsite.app.Server;
+import onsite.app.platform.command.CommandContext;
+import onsite.app.platform.store.JournalEntryKind;
+import onsite.app.platform.store.PracticeEntry;
+import onsite.app.platform.store.Store;
+import onsite.coach.memory.Rating;
+import onsite.exercise.ExerciseId;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The first visit, and the list that stays until midnight.
+@Tag("slow")
+class TodayTest {
+    private static final Pattern ROW = Pattern.compile("(?s)<li class=\"(\\w*)\">.*?<span class=\"name\">(.*?)</span>");
+
+    @TempDir
+    private Path home;
+
+    private final MovedClock clock = new MovedClock();
+    private Server server;
+    private ApiClient api;
+    private CommandContext context;
+
+    @BeforeEach
+    void start() throws Exception {
+        clock.setLocal("2026-11-09T12:00");
+        context = RecordedPractice.surroundings(home, clock, System.out);
+        server = Server.start(context, 0);
+        api = new ApiClient(server.address());
+    }
+
+    @AfterEach
+    void stop() {
+        server.close();
+    }
+
+    private void interviewIn(int weeks) throws Exception {
+        String date = LocalDate.ofInstant(clock.instant(), ZoneId.systemDefault())
+                .plusWeeks(weeks)
+                .toString();
+        var response = api.form("/welcome", Map.of("company", "meta", "date", date, "hours", "2", "language", "go"));
+        assertThat(response.statusCode()).isEqualTo(303);
+    }
+
+    /// Names and states, such as `Two Sum now`.
+    private List<String> list() throws Exception {
+        String page = api.get("/today").body();
+        return ROW.matcher(page)
+                .results()
+                .map((MatchResult row) -> (row.group(2) + " " + row.group(1)).strip())
+                .toList();
+    }
+
+    private static List<String> names(List<String> list) {
+        return list.stream().map(row -> row.replaceFirst(" (done|now)$", "")).toList();
+    }
+
+    private void solve(String address) {
+        try (Store store = Store.open(context.home().database())) {
+            store.journal()
+                    .done()
+                    .add(List.of(new PracticeEntry(
+                            "test " + clock.instant(),
+                            ExerciseId.of(address),
+                            Optional.of(Rating.GOOD),
+                            "",
+                            Duration.ofMinutes(20),
+                            clock.instant())));
+        }
+    }
+
+    private String nextProblem() throws Exception {
+        var start = Pattern.compile("button primary big\" href=\"/problems/([a-z0-9-]+)\"");
+        var found = start.matcher(api.get("/today").body());
+        assertThat(found.find()).isTrue();
+        return found.group(1);
+    }
+
+    @Test
+    void anEmptyFolderOpensWithTheWelcomeUntilThereIsAPlan() throws Exception {
+        assertThat(api.get("/").headers().firstValue("Location")).contains("/welcome");
+        assertThat(api.get("/welcome").body()).contains("Where are you interviewing?", "Meta");
+        assertThat(api.get("/welcome?company=").body()).contains("When is your first interview?");
+        assertThat(api.get("/today").body()).contains("When's your interview?", "Up next");
+
+        interviewIn(6);
+
+        assertThat(api.get("/").headers().firstValue("Location")).contains("/today");
+        assertThat(api.get("/today").body()).contains("<strong>42</strong>", "days to Meta");
+    }
+
+    @Test
+    void aDateInThePastIsExplained() throws Exception {
+        var response =
+                api.form("/welcome", Map.of("company", "meta", "date", "2026-01-01", "hours", "2", "language", "go"));
+
+        assertThat(response.statusCode()).isEqualTo(422);
+        assertThat(response.body())
+                .contains("Your interview was on", "When is your first interview?", "value=\"meta\"");
+    }
+
+    @Test
+    void theListStaysUntilMidnight() throws Exception {
+        interviewIn(6);
+        List<String> morning = list();
+        assertThat(morning.getFirst()).endsWith(" now");
+
+        solve(nextProblem());
+        clock.pass(Duration.ofMinutes(10));
+        List<String> later = list();
+        assertThat(names(later)).isEqualTo(names(morning));
+        assertThat(later.getFirst()).endsWith(" done");
+        assertThat(later.get(1)).endsWith(" now");
+
+        clock.pass(Duration.ofDays(1));
+        assertThat(list()).noneMatch(row -> row.endsWith(" done"));
+    }
+
+    @Test
+    void anotherExerciseTakesThePlaceOfTheNextOne() throws Exception {
+        interviewIn(6);
+        List<String> before = names(list());
+
+        api.form("/today/another", Map.of());
+        List<String> after = names(list());
+
+        assertThat(after).hasSameSizeAs(before).doesNotContain(before.getFirst());
+        assertThat(after.subList(1, after.size())).isEqualTo(before.subList(1, before.size()));
+        assertThat(names(list())).isEqualTo(after);
+    }
+
+    @Test
+    void aNewTargetChangesTheListButKeepsWhatIsDone() throws Exception {
+        List<String> suggested = names(list());
+        solve(nextProblem());
+        clock.pass(Duration.ofMinutes(1));
+
+        interviewIn(2);
+
+        assertThat(list()).contains(suggested.getFirst() + " done").hasSizeGreaterThan(1);
+    }
+
+    @Test
+    void aMockRoundIsCheckedOffByHand() throws Exception {
+        interviewIn(2);
+        solve("problem:two-sum");
+        while (!list().getFirst().startsWith("Mock round")) {
+            clock.pass(Duration.ofDays(1));
+        }
+        assertThat(api.get("/today").body()).contains("action=\"/mocks/single\"", "Mark as done");
+
+        api.form("/today/finished", Map.of());
+
+        assertThat(list().getFirst()).startsWith("Mock round").endsWith(" done");
+        assertThat(list().get(1)).endsWith(" now");
+    }
+
+    @Test
+    void cardsAreDoneWhenNoneAreDue() throws Exception {
+        interviewIn(6);
+        assertThat(list()).anyMatch(row -> row.matches("\\d+ cards ?"));
+        do { // not every day has cards
+            reviewAllCards();
+            clock.pass(Duration.ofDays(1));
+        } while (list().stream().noneMatch(row -> row.matches("(?i).*cards.*")));
+
+        assertThat(list()).contains("Cards done");
+        assertThat(api.get("/today").body()).contains("None due");
+    }
+
+    @Test
+    void theListLastsUntilFourInTheMorning() throws Exception {
+        interviewIn(8);
+        String problem = nextProblem();
+        clock.setLocal("2026-11-10T03:30");
+        solve(problem);
+        assertThat(list()).anyMatch(row -> row.endsWith(" done"));
+        assertThat(storedLists()).isZero();
+
+        clock.setLocal("2026-11-10T04:00:01");
+        assertThat(list()).isNotEmpty().noneMatch(row -> row.endsWith(" done"));
+    }
+
+    private void reviewAllCards() throws Exception {
+        try (Store store = Store.open(context.home().database())) {
+            store.journal()
+                    .done()
+                    .add(context.loadContent().decks().cards().stream()
+                            .map(card -> new PracticeEntry(
+                                    clock.instant() + " " + card.id(),
+                                    ExerciseId.card(card.id()),
+                                    Optional.of(Rating.EASY),
+                                    "",
+                                    Duration.ofSeconds(5),
+                                    clock.instant()))
+                            .toList());
+        }
+    }
+
+    private int storedLists() {
+        try (Store store = Store.open(context.home().database())) {
+            return store.journal()
+                    .entries(JournalEntryKind.DAY)
+                    .all(LocalDate.ofInstant(clock.instant(), ZoneId.systemDefault())
+                            .toString())
+                    .size();
+        }
+    }
+
+    @Test
+    void onlyANewTargetChangesTheListEvenIfTheClockWasSetBack() throws Exception {
+        interviewIn(6);
+        clock.pass(Duration.ofMinutes(-30));
+        list();
+        list();
+        assertThat(storedLists()).isEqualTo(1);
+
+        interviewIn(2);
+        list();
+        assertThat(storedLists()).isEqualTo(2);
+    }
+}
