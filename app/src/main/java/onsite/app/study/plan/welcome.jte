@@ -30,14 +30,20 @@
     @if(step.complaint().isPresent())<p class="complaint" role="alert">${step.complaint().get()}</p>@endif
     <p class="just-code">Just want to code? <a class="button" href="/problems/two-sum">${Icons.of("play")}Solve Two Sum</a><a href="/import/leetcode">Bring your LeetCode history</a></p>
   </section>
-  <aside class="promise" aria-labelledby="about">
+  <aside class="promise tour" aria-labelledby="about">
     <p class="brand wide-only">${Icons.of("circle-check")}Onsite</p>
-    <h2 id="about">Get ready for your backend interviews</h2>
-    <ul>
-      <li>${Icons.of("code")}<span><b>Solve problems</b> Get a verdict in milliseconds.</span></li>
-      <li>${Icons.of("calendar")}<span><b>Follow your plan</b> A short list for each day.</span></li>
-      <li>${Icons.of("message-square-text")}<span><b>Practice interviews</b> With a timer and an interviewer.</span></li>
+    <h2 id="about">Practice for backend interviews, and see why your answer fails</h2>
+    @template.study.plan.shrinking()
+    <ul id="strengths">
+      <li>${Icons.of("rotate-ccw")}<span><b>Coding</b> Get a small failing input, and step through it, even backward.</span></li>
+      <li>${Icons.of("shuffle")}<span><b>Concurrency</b> See the thread schedule that breaks your class.</span></li>
+      <li>${Icons.of("server-crash")}<span><b>System design</b> Watch your design fail under load, then break real servers.</span></li>
+      <li>${Icons.of("database")}<span><b>SQL and labs</b> Query a real PostgreSQL. Build Raft on simulated servers that crash.</span></li>
     </ul>
+    <p id="needs-model">
+      None of this needs a language model, and neither do your plan and mock interviews.
+      The tutor needs one. Grading your stories and explanations takes a model or a friend.
+    </p>
     <p class="muted">${chrome.visitor().inGroup() ? "Your journal is yours alone." : view.privacy()}</p>
   </aside>
 </div>
