@@ -38,7 +38,7 @@ public final class SquashType implements ExerciseType<BugSquash> {
 
     @Override
     public PracticeMenuPlacement listing() {
-        return PracticeMenuPlacement.INCIDENTS.inChapters(
+        return PracticeMenuPlacement.PRACTICAL.inChapters(
                 each -> NAME + " in " + each.languages().getFirst().label(), List.of());
     }
 

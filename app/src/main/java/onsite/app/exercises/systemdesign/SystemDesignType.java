@@ -12,6 +12,7 @@ import onsite.app.platform.lifecycle.ExerciseType;
 import onsite.app.platform.practice.ContentCheckTask.Found;
 import onsite.app.platform.practice.ExerciseRegistry;
 import onsite.app.platform.practice.PracticeMenuPlacement;
+import onsite.app.platform.practice.RunnableSystemListing;
 import onsite.app.platform.roundformats.ExerciseDraw;
 import onsite.app.platform.roundformats.Room;
 import onsite.app.platform.roundformats.RoundFormat;
@@ -48,7 +49,7 @@ public final class SystemDesignType implements ExerciseType<DesignInterview> {
     @Override
     public PracticeMenuPlacement listing() {
         return PracticeMenuPlacement.SYSTEMS
-                .inChapter("Design one")
+                .inChapter("Design it, then break it")
                 .linking(new Tab("Simulator", SimulatorRoutes.PATH));
     }
 
@@ -80,6 +81,11 @@ public final class SystemDesignType implements ExerciseType<DesignInterview> {
                 Duration.ofMinutes(interview.minutes()),
                 Optional.empty(),
                 interview.problem());
+    }
+
+    @Override
+    public Optional<ExerciseId> companion(DesignInterview interview) {
+        return interview.system().map(system -> new ExerciseId(RunnableSystemListing.KIND, system));
     }
 
     @Override

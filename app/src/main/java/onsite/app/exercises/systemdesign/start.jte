@@ -53,6 +53,9 @@
         <span>${past.state().level().label()}, <time datetime="${past.at().iso()}" title="${past.at().exact()}">${past.at().words()}</time></span>
       </li>
       @endfor
+      @if(interview.system().isPresent())
+      <li><a href="/systems/${interview.system().get().text()}">Run and break a real one</a></li>
+      @endif
       <li><a href="/questions/${interview.slug().text()}">What a good answer covers</a></li>
       <li><a href="/simulator">The simulator, without an interview</a></li>
     </ul>

@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.practice.ExerciseRegistry;
+import onsite.app.platform.practice.RunnableSystemListing;
 import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.HttpErrorException;
 import onsite.app.platform.web.HttpErrors;
@@ -52,7 +53,6 @@ public record SystemPages(AppContext app, LiveSystemRegistry systems) implements
     private void show(Context context, String failure) {
         UserContext user = app.user(context);
         SystemGuide guide = guide(context);
-        ExerciseId question = ExerciseId.question(new Slug(guide.slug()));
         var view = new SystemView(
                 guide,
                 systems.current(guide.slug()).map(LiveSystemView::of),
@@ -60,12 +60,19 @@ public record SystemPages(AppContext app, LiveSystemRegistry systems) implements
                 CodeWalkthroughBuilder.of(systems.current(guide.slug())
                         .map(live -> guide.on(URI.create(live.address()).getPort()))
                         .orElse(guide)),
-                user.exercises()
-                        .find(question)
-                        .map(each -> ExerciseRegistry.address(each.id()))
-                        .orElse(""),
+                designOf(guide, user).map(ExerciseRegistry::address).orElse(""),
                 failure);
         app.show(context, "exercises/systems/system", guide.name(), Section.PRACTICE, view);
+    }
+
+    /// The design question that this system is listed beside. Their slugs may differ.
+    private static Optional<ExerciseId> designOf(SystemGuide guide, UserContext user) {
+        var system = new ExerciseId(RunnableSystemListing.KIND, new Slug(guide.slug()));
+        return user.exercises().types().stream()
+                .flatMap(type -> type.companions().get().entrySet().stream())
+                .filter(pair -> pair.getValue().equals(system))
+                .map(Map.Entry::getKey)
+                .findFirst();
     }
 
     private void start(Context context) throws IOException {

@@ -9,7 +9,7 @@ import onsite.systems.run.SystemGuide;
 ///
 /// @param live empty unless it's running
 /// @param running the system that is currently running, if any
-/// @param asked the URL for practicing its interview question; may be empty
+/// @param asked the URL of its design interview; may be empty
 /// @param failure why it just failed to start; may be empty
 public record SystemView(
         SystemGuide guide,

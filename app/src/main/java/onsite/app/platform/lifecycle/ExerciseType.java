@@ -20,6 +20,7 @@ import onsite.app.platform.web.Routes;
 import onsite.catalog.Diagnostic;
 import onsite.catalog.snapshot.LoadedContent;
 import onsite.exercise.CheckDepth;
+import onsite.exercise.ExerciseId;
 import onsite.exercise.ExerciseInfo;
 import onsite.exercise.Grader;
 import onsite.exercise.Slug;
@@ -63,6 +64,11 @@ public interface ExerciseType<E> {
     /// The metadata that lists, search, the plan and mock interviews need. [ExerciseTypeFeature] adds the teaser
     /// question and picture.
     ExerciseInfo describe(E exercise, LoadedContent content);
+
+    /// An exercise of another type in the same list, which belongs right after this one.
+    default Optional<ExerciseId> companion(E exercise) {
+        return Optional.empty();
+    }
 
     Verifier<E> verifier(Path content, SharedProgramRunner shared);
 

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
@@ -84,7 +85,17 @@ public final class ExerciseTypeFeature<E> implements Feature {
                 names.singular(),
                 type.code().isPresent(),
                 () -> listed.of(content),
-                type.listing());
+                type.listing(),
+                () -> companions(content));
+    }
+
+    private Map<ExerciseId, ExerciseId> companions(LoadedContent content) {
+        Map<ExerciseId, ExerciseId> companions = new LinkedHashMap<>();
+        for (E exercise : loaded.of(content).values()) {
+            var id = new ExerciseId(names.kind(), type.slug(exercise));
+            type.companion(exercise).ifPresent(companion -> companions.put(id, companion));
+        }
+        return companions;
     }
 
     private Function<Slug, E> finder(AppContext app) {

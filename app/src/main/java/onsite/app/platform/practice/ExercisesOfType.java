@@ -22,17 +22,19 @@ import onsite.exercise.Slug;
 /// @param showsSubmissions whether the type has its own submission pages, at `/KIND/SLUG/submissions/ID`
 /// @param exercises called on every use, because users add their own exercises
 /// @param listing where they appear under Practice
+/// @param companions maps an exercise to one of another type that is listed right after it
 public record ExercisesOfType(
         String kind,
         String name,
         String label,
         boolean showsSubmissions,
         Supplier<List<ExerciseInfo>> exercises,
-        PracticeMenuPlacement listing) {
+        PracticeMenuPlacement listing,
+        Supplier<Map<ExerciseId, ExerciseId>> companions) {
 
     public ExercisesOfType(
             String kind, String name, Supplier<List<ExerciseInfo>> exercises, PracticeMenuPlacement listing) {
-        this(kind, name, "", false, exercises, listing);
+        this(kind, name, "", false, exercises, listing, Map::of);
     }
 
     /// Only the exercises that are available in one of these languages, and those that are `kept`.
@@ -42,7 +44,7 @@ public record ExercisesOfType(
 
     ExercisesOfType filter(Predicate<ExerciseInfo> keeps) {
         List<ExerciseInfo> left = exercises.get().stream().filter(keeps).toList();
-        return new ExercisesOfType(kind, name, label, showsSubmissions, () -> left, listing);
+        return new ExercisesOfType(kind, name, label, showsSubmissions, () -> left, listing, companions);
     }
 
     /// The exercise with this slug.

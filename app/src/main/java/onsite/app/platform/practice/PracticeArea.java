@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.app.platform.web.Tab;
 import onsite.exercise.ExerciseId;
@@ -77,7 +78,7 @@ public record PracticeArea(List<ExercisesOfType> types) {
                 .toList();
     }
 
-    /// In learning order.
+    /// In learning order, with each [companion][ExercisesOfType#companions] right after its exercise.
     public List<Chapter> chapters() {
         Map<String, List<ExerciseInfo>> named = new LinkedHashMap<>();
         for (ExercisesOfType collection : types) {
@@ -89,9 +90,32 @@ public record PracticeArea(List<ExercisesOfType> types) {
             }
         }
         named.values().forEach(some -> some.sort(listing().order()));
+        for (ExercisesOfType collection : types) {
+            collection.companions().get().forEach((exercise, companion) -> moveAfter(exercise, companion, named));
+        }
         return named.entrySet().stream()
                 .filter(entry -> !entry.getValue().isEmpty())
                 .map(entry -> new Chapter(entry.getKey(), List.copyOf(entry.getValue())))
                 .toList();
+    }
+
+    /// Does nothing unless both are listed.
+    private static void moveAfter(ExerciseId exercise, ExerciseId companion, Map<String, List<ExerciseInfo>> chapters) {
+        Optional<List<ExerciseInfo>> from = chapterOf(companion, chapters);
+        Optional<List<ExerciseInfo>> to = chapterOf(exercise, chapters);
+        if (from.isPresent() && to.isPresent()) {
+            ExerciseInfo moved = from.get().remove(indexOf(companion, from.get()));
+            to.get().add(indexOf(exercise, to.get()) + 1, moved);
+        }
+    }
+
+    private static Optional<List<ExerciseInfo>> chapterOf(ExerciseId id, Map<String, List<ExerciseInfo>> chapters) {
+        return chapters.values().stream()
+                .filter(chapter -> indexOf(id, chapter) >= 0)
+                .findFirst();
+    }
+
+    private static int indexOf(ExerciseId id, List<ExerciseInfo> chapter) {
+        return chapter.stream().map(ExerciseInfo::id).toList().indexOf(id);
     }
 }

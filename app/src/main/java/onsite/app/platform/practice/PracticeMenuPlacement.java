@@ -38,7 +38,7 @@ public record PracticeMenuPlacement(
                     "Practical coding",
                     12,
                     ExerciseRegistry.list(ExerciseRegistry.LEVELS),
-                    "Grow one program through four stages, or make it work with a real API.")
+                    "Grow a program in stages, call an unreliable API, or find a bug in a codebase.")
             .alsoCalled("CodeSignal", "Industry Coding Assessment", "Online assessment");
     public static final PracticeMenuPlacement REVIEWS = of(
             "Reviews and AI",
@@ -49,7 +49,7 @@ public record PracticeMenuPlacement(
                     "System design", 50, "/systems", "Design a system, then watch it handle load and failures.")
             .alsoCalled("Systems");
     public static final PracticeMenuPlacement INCIDENTS =
-            of("Incidents", 55, "/incidents", "Fix a live outage, or find the bug in someone's program.");
+            of("Incidents", 55, "/incidents", "Fix a live outage, or find a server's limit under load.");
     public static final PracticeMenuPlacement QUESTIONS =
             of("Questions", 70, "/questions", "Rehearse behavioral and technical questions out loud.");
 

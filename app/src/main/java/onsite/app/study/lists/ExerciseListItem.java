@@ -4,6 +4,7 @@ import java.util.Optional;
 import onsite.app.platform.practice.ExerciseSearch;
 import onsite.app.platform.practice.ProblemQuery.State;
 import onsite.app.platform.practice.Recommendation;
+import onsite.app.platform.practice.RunnableSystemListing;
 import onsite.app.platform.practice.SearchExcerpt;
 import onsite.exercise.ExerciseInfo;
 
@@ -38,6 +39,11 @@ public record ExerciseListItem(
         return exercise.filter(ExerciseInfo::isBrief).isPresent();
     }
 
+    /// Whether it's a system to run. Its name alone, such as `News feed`, would look like a design question.
+    public boolean runnable() {
+        return exercise.filter(each -> each.id().is(RunnableSystemListing.KIND)).isPresent();
+    }
+
     /// The expected time. For the next step, uses the plan's estimate, which is lower for a review.
     public int minutes() {
         return next.map(Recommendation::minutes)
@@ -62,6 +68,9 @@ public record ExerciseListItem(
     public String icon() {
         if (exercise.isEmpty()) {
             return "file-text";
+        }
+        if (runnable() && standing.isEmpty()) {
+            return "play";
         }
         if (done()) {
             return "circle-check";

@@ -47,7 +47,8 @@ record ListViewBuilder(PracticeArea area, ExerciseProgress standings, Map<String
                 .map(this::count)
                 .toList();
         ListTally total = counted.stream().map(Counted::tally).reduce(ListTally.EMPTY, ListTally::and);
-        boolean pictures = area.size() <= ListView.PICTURES_MAX;
+        // All drills share one picture, so tiles would only repeat it.
+        boolean pictures = area.size() <= ListView.PICTURES_MAX && !area.kinds().contains(ExerciseRegistry.DRILL);
         List<Counted> shown = counted.stream()
                 .filter(each -> !listed(each, panel, pictures).isEmpty())
                 .toList();

@@ -5,7 +5,7 @@
   <li class="${item.next().isPresent() ? "now" : item.done() ? "done" : null}"><a href="${item.address()}" title="${item.standing().isEmpty() ? null : item.standing()}"
       aria-current="${item.next().isPresent() ? "step" : null}">
     ${Icons.of(item.icon())}
-    <span class="name">@template.platform.practice.excerpt(excerpt = item.name())@if(item.starred()) <span role="img" aria-label="Starred">★</span>@endif</span>
+    <span class="name">@if(item.runnable())Run and break: @endif@template.platform.practice.excerpt(excerpt = item.name())@if(item.starred()) <span role="img" aria-label="Starred">★</span>@endif</span>
     @if(!item.text().isEmpty())<small>@template.platform.practice.excerpt(excerpt = item.text())</small>@endif
     <span class="time">
       @if(item.brief() && !item.kind().isEmpty())${item.exercise().get().group()}@endif

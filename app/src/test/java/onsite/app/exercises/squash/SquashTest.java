@@ -136,7 +136,7 @@ final class SquashTest {
     @Test
     @Order(1)
     void itIsListedFoundAndShownWithoutItsAnswer() throws Exception {
-        assertThat(api.get("/incidents").body()).contains(PAGE);
+        assertThat(api.get("/practice/levels").body()).contains(PAGE);
         assertThat(api.get("/search?q=debugging").body()).contains(PAGE);
         assertThat(api.get(PAGE).body())
                 .contains("214 payments", "Statements often overlap", "Show the solution")
@@ -249,6 +249,6 @@ final class SquashTest {
     @Test
     @Order(99)
     void itsChapterNamesItsLanguage() throws Exception {
-        assertThat(api.get("/incidents").body()).contains("Bug squashes in Python");
+        assertThat(api.get("/practice/levels").body()).contains("Bug squashes in Python");
     }
 }

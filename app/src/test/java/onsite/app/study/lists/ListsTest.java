@@ -10,6 +10,8 @@ import java.util.regex.Pattern;
 import onsite.app.ApiClient;
 import onsite.app.Server;
 import onsite.app.TestContext;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Document;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -55,6 +57,10 @@ class ListsTest {
         return all("<li[^>]*><a href=\"([^\"]+)\"", address);
     }
 
+    private static Document page(String address) throws Exception {
+        return Jsoup.parse(api.get(address).body());
+    }
+
     @Test
     void practiceHasATileAndATabForEachKind() throws Exception {
         List<String> kinds = List.of(
@@ -89,6 +95,57 @@ class ListsTest {
         assertThat(api.get("/systems").body()).contains("/design/news-feed", "/systems/news-feed");
     }
 
+    @Test
+    void aRunningSystemIsListedRightAfterItsDesignQuestion() throws Exception {
+        Document list = page("/systems");
+        List<String> links = list.select("#results li > a").eachAttr("href");
+        List<String> designs =
+                links.stream().filter(link -> link.startsWith("/design/")).toList();
+
+        assertThat(designs).hasSize(2); // the third is in the panel
+        for (String design : designs) {
+            assertThat(links).containsSequence(design, design.replace("/design/", "/systems/"));
+        }
+        assertThat(list.select("#results a[href=/systems/news-feed] b").text()).isEqualTo("Run and break: News feed");
+    }
+
+    @Test
+    void aSystemWhoseDesignQuestionIsMissingIsStillListed() throws Exception {
+        assertThat(page("/systems").select("#run-it-and-break-it a").eachAttr("href"))
+                .contains("/systems/chat")
+                .doesNotContain("/systems/news-feed");
+    }
+
+    @Test
+    void aDesignQuestionAndItsSystemLinkToEachOther() throws Exception {
+        assertThat(page("/design/news-feed").select("main a").eachAttr("href")).contains("/systems/news-feed");
+        assertThat(page("/systems/news-feed").select("main a").eachAttr("href")).contains("/design/news-feed");
+    }
+
+    /// An object design question has the same slug as this system.
+    @Test
+    void aSystemDoesNotLinkToAnUnrelatedQuestion() throws Exception {
+        assertThat(page("/systems/ride-sharing").select("main a").eachAttr("href"))
+                .isNotEmpty()
+                .doesNotContain("/questions/ride-sharing");
+    }
+
+    @Test
+    void bugSquashesAreListedWithPracticalCoding() throws Exception {
+        assertThat(page("/practice/levels").select("main a").eachAttr("href")).contains("/squash/bank-import");
+        assertThat(page("/incidents").select("main a").eachAttr("href"))
+                .isNotEmpty()
+                .noneMatch(link -> link.startsWith("/squash/"));
+    }
+
+    @Test
+    void drillsAreRowsBecauseTheyShareOnePicture() throws Exception {
+        Document list = page("/incidents");
+
+        assertThat(list.select("#on-call .tasks .name").eachText()).containsExactly("Every other customer");
+        assertThat(list.select("#results .sketch")).isEmpty();
+    }
+
     @ParameterizedTest
     @CsvSource({"10, 10", "25, 25", "7,", "soon,"})
     void onlyMinutesThatPracticeOffersAreRemembered(String asked, @Nullable String kept) throws Exception {
@@ -105,6 +162,8 @@ class ListsTest {
         "/practice/own, /problems",
         "/practice/assisted, /practice/reviews",
         "/practice/design, /systems",
+        "/practice/systems, /systems",
+        "/practice/squash, /practice/levels",
         "/practice/question, /questions",
         "/practice/story, /questions",
         "/problems?q=two+sum, /search?q=two+sum",
