@@ -38,6 +38,12 @@ final class Onsite implements AutoCloseable {
         return start(home, port, Map.of());
     }
 
+    /// With every exercise, as a user sees it. Tests use the fixed [#content] instead.
+    static Onsite withAllContent(Path home) {
+        Path all = Path.of("../../content").toAbsolutePath().normalize();
+        return start(home, 0, Map.of("ONSITE_CONTENT", all.toString()));
+    }
+
     /// A group's server, which nobody has joined yet.
     ///
     /// @param database see [onsite.testing.TestPostgreSql]
