@@ -10,6 +10,7 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import onsite.exercise.InterviewerNotes.Question;
 import onsite.rubrics.Turn;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -178,6 +179,7 @@ class BuiltInInterviewerTest {
     }
 
     @Test
+    @Tag("slow")
     void noMessageGetsHelpOrApprovalWhileNothingIsChecked() {
         var random = new Random(1);
         List<String> pieces = List.of(

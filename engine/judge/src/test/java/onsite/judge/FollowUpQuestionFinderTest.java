@@ -158,6 +158,7 @@ final class FollowUpQuestionFinderTest {
     }
 
     @Test
+    @Tag("slow")
     void endingTheProcessOnAFollowUpTestKeepsTheVerdict() throws InterruptedException {
         Judgement judgement = verdict("max(nums) - min(nums) if nums else __import__('os')._exit(3)");
 

@@ -6,12 +6,14 @@ import onsite.exercise.Judgement;
 import onsite.exercise.Language;
 import onsite.exercise.TestScope;
 import onsite.exercise.Verdict;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Imports that are in place without being written change nothing for those who write their own.
+@Tag("slow")
 class UsualImportsTest {
     private static Judgement judged(Language language, String source) {
         return Fixture.judged("two-sum", language, source, new TestScope.Custom(java.util.List.of("[[1,2],3]")));

@@ -12,11 +12,13 @@ import onsite.exercise.JudgingListener;
 import onsite.exercise.Language;
 import onsite.exercise.Submission;
 import onsite.exercise.Verdict;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A submission is started in a folder of the files that were submitted and of those that the
 /// package includes, in every language alike; it reads them, and changes none.
+@Tag("slow")
 class KattisWorkingFolderTest {
     private static final String JAVA = """
             import java.io.IOException;

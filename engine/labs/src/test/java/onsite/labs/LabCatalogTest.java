@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import onsite.catalog.Diagnostic;
 import onsite.labs.world.Story;
 import onsite.labs.world.StoryRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +21,7 @@ class LabCatalogTest {
     private Path root;
 
     @Test
+    @Tag("slow")
     void everyLabLoadsWithHintsAndFairStoriesThatSurviveJson() {
         assertThat(Fixture.LABS.diagnostics()).isEmpty();
         assertThat(Fixture.LABS.labs()).isNotEmpty();

@@ -54,6 +54,7 @@ class ProbeTest {
     }
 
     @Test
+    @Tag("slow")
     void aServerCrashesRightAfterTheLastIdOfItsBlock() throws Exception {
         Lab lab = lab("unique-ids");
         LabSource source = lab.source(Language.PYTHON, wrong("blocks-of-100.py"));

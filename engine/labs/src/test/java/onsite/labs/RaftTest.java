@@ -23,6 +23,7 @@ import onsite.labs.world.SimulatedRun;
 import onsite.labs.world.Story;
 import onsite.labs.world.StoryRandom;
 import onsite.runner.ExecutionSlot;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// What the lab's own solutions and broken versions don't show about its rules.
@@ -60,6 +61,7 @@ class RaftTest {
     }
 
     @Test
+    @Tag("slow")
     void aRightRaftWithAnotherDesignPasses() throws Exception {
         try (InputStream in = Objects.requireNonNull(RaftTest.class.getResourceAsStream("other-raft.py"))) {
             assertThat(verdict(new String(in.readAllBytes(), StandardCharsets.UTF_8), 60))
@@ -129,6 +131,7 @@ class RaftTest {
     }
 
     @Test
+    @Tag("slow")
     void aDirectedStoryGivesTheSameRunWithoutItsDirector() throws Exception {
         LabRules rules = LAST.rules();
         var directed = new ArrayList<SimulatedRun>();

@@ -11,6 +11,7 @@ import onsite.simulation.advice.CapacityHeadroom;
 import onsite.simulation.advice.SuggestedFix;
 import onsite.simulation.run.Simulation;
 import onsite.simulation.run.SimulationResult;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class AdviceTest {
@@ -31,6 +32,7 @@ class AdviceTest {
     }
 
     @Test
+    @Tag("slow")
     void onlyWhatHelpsIsChanged() throws IOException {
         assertThat(SuggestedFix.find(failure("celebrity"))
                         .map(SuggestedFix::changes)

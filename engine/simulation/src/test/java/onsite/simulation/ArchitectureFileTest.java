@@ -12,6 +12,7 @@ import onsite.simulation.design.Architecture;
 import onsite.simulation.design.ArchitectureFile;
 import onsite.simulation.design.Call;
 import onsite.simulation.design.CallStep;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -39,6 +40,7 @@ class ArchitectureFileTest {
 
     @ParameterizedTest
     @MethodSource("files")
+    @Tag("slow")
     void everyDesignInTheContentFolderIsCorrect(Path file) throws IOException {
         assertThat(mistakes(Files.readString(file))).isEmpty();
     }

@@ -9,9 +9,11 @@ import onsite.simulation.run.PhaseReport;
 import onsite.simulation.run.ResponseStats;
 import onsite.simulation.run.Simulation;
 import onsite.simulation.run.SimulationResult;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// What the files in `content/failures` promise: it happens, and it doesn't without its cause.
+@Tag("slow")
 class FailuresTest {
     @Test
     void retryStormOutlivesItsCause() throws IOException {

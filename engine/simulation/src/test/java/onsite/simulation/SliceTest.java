@@ -11,6 +11,7 @@ import onsite.simulation.design.ArchitectureFile;
 import onsite.simulation.run.PhaseReport;
 import onsite.simulation.run.Simulation;
 import onsite.simulation.run.SimulationResult;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -44,6 +45,7 @@ class SliceTest {
             twice the reads        | 0 | load: 2x, for: read
             twice the uploads      | 0 | load: 2x, for: upload
             """)
+    @Tag("slow")
     void aSliceAgreesWithTheWhole(String scenario, String retries, String event) {
         Architecture design = Designs.read(DESIGN.replace("RETRIES", retries).replace("EVENT", event));
         SimulationResult whole = Simulation.run(design);

@@ -254,6 +254,7 @@ class TheoryTest {
 
     @ParameterizedTest
     @MethodSource("cases")
+    @Tag("slow")
     void measurementAgreesWithTheory(Case each) {
         ConfidenceInterval measured = each.measured.apply(Simulation.run(Designs.read(each.design)));
         assertThat(each.theory).isBetween(measured.low(), measured.high());

@@ -72,6 +72,7 @@ final class SqlGraderTest {
     }
 
     @Test
+    @Tag("slow")
     void mySqlsFunctionsWorkAndGetPostgresSpelling() throws Exception {
         assertThat(story(judge.submit(QUERY, submission(QUERY, "accepted/MySqlHabits"))))
                 .startsWith("AC")

@@ -9,6 +9,7 @@ import java.util.SplittableRandom;
 import onsite.interviewer.CandidateMessage;
 import onsite.systemdesign.DesignEvent.Speech;
 import onsite.systemdesign.DesignEvent.Talk;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -73,6 +74,7 @@ class EstimateReadingTest {
     }
 
     @Test
+    @Tag("slow")
     void anyWordingEndsInItsLastResultAndNeverHidesASecondOne() {
         var random = new SplittableRandom(1);
         String equals = " is | = | is about |, that's | gives ~|, so roughly | comes to ";

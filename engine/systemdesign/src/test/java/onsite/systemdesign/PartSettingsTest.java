@@ -11,6 +11,7 @@ import onsite.simulation.design.ArchitectureFile;
 import onsite.simulation.design.ComponentKind;
 import onsite.simulation.design.Product;
 import onsite.systemdesign.DiagramLayout.Position;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -89,6 +90,7 @@ class PartSettingsTest {
     }
 
     @Test
+    @Tag("slow")
     void everyChangeOfKindOrProductKeepsTheDesignValid() {
         for (ComponentKind from : ComponentKind.values()) {
             String text = SETTINGS.retype(DESIGN, "part", PartType.of(from));

@@ -75,6 +75,7 @@ class SpokenEstimatesTest {
     }
 
     @Test
+    @Tag("slow")
     void neitherScaleNorOrderNorAnAsideChangesTheAnswer() {
         var random = new SplittableRandom(3);
         Estimate requests = estimate("payment-processing", "requests");

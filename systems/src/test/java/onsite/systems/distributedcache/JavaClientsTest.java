@@ -18,6 +18,7 @@ import java.util.stream.IntStream;
 import onsite.systems.run.RunningSystem;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +31,7 @@ import redis.clients.jedis.params.SetParams;
 
 /// Lettuce and Jedis run the usual caching patterns on three nodes. [OrdinaryClientsTest] does the
 /// same with redis-py.
+@Tag("slow")
 class JavaClientsTest {
     private static final String UNLOCK =
             "if redis.call('GET', KEYS[1]) ~= ARGV[1] then return 0 end return redis.call('DEL', KEYS[1])";

@@ -20,6 +20,7 @@ import java.util.stream.IntStream;
 import onsite.systems.blocks.redis.Reply;
 import onsite.systems.blocks.redis.RespConnection;
 import onsite.systems.run.RunningSystem;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,6 +34,7 @@ class RecordedCallsTest {
     private Path folder;
 
     @Test
+    @Tag("slow")
     void everyReplyIsThatOfRedisOrAKnownDifference() throws Exception {
         var surprises = new ArrayList<String>();
         try (RunningSystem system = Caches.start(folder)) {

@@ -17,6 +17,7 @@ import onsite.labs.world.Fault;
 import onsite.labs.world.Fault.Kind;
 import onsite.labs.world.Replay;
 import onsite.labs.world.StoryRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ReplayNarrativeTest {
@@ -197,6 +198,7 @@ class ReplayNarrativeTest {
     }
 
     @Test
+    @Tag("slow")
     void randomStoriesTellEverythingOnceAndInOrder() {
         var random = new StoryRandom(1);
         for (int i = 0; i < 150; i++) {

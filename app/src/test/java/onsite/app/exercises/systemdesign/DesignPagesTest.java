@@ -43,6 +43,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// System design interviews and the simulator, through their forms.
+@Tag("slow")
 class DesignPagesTest {
     private static final String SOUND = """
             components:

@@ -38,6 +38,7 @@ class KeptCommandsTest {
 
     @ParameterizedTest(name = "format {0}")
     @ValueSource(ints = {40, 200, 223, 226, 227})
+    @Tag("slow")
     void commandsHaveTheSameOptions(int format) throws IOException {
         List<String> lost = new ArrayList<>();
         String help = "";

@@ -14,12 +14,14 @@ import onsite.catalog.ProblemCatalog;
 import onsite.catalog.ProblemPackage;
 import onsite.exercise.Problem;
 import onsite.exercise.Slug;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@Tag("slow")
 class EditorialTest {
     private static final ProblemCatalog CATALOG = TestContent.all().catalog();
 

@@ -32,6 +32,7 @@ import onsite.career.application.EmailType;
 import onsite.career.application.TrackedApplication;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -238,6 +239,7 @@ class EditedExportTest {
 
     /// Edits random texts of an export, while the journal goes on.
     @Test
+    @Tag("slow")
     void whatIsExportedChangedAndImportedIsThereOrNamed() throws Exception {
         Set<String> texts = Set.of(
                 "title",

@@ -209,6 +209,7 @@ class AnkiImportTest {
     }
 
     @Test
+    @Tag("slow")
     void aRefusalNamesItsCauseOrItsLimit() throws IOException {
         Ran.assertRefused(run("import", zip(Map.of("sheet.xml", new byte[1]))), "neither an Anki package");
         Ran.assertRefused(run("import", zip(Map.of("collection.anki2", new byte[999]))), "damaged");

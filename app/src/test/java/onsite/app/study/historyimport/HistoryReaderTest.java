@@ -22,6 +22,7 @@ import onsite.app.platform.store.CustomExercise;
 import onsite.catalog.snapshot.LoadedContent;
 import onsite.exercise.Difficulty;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -343,6 +344,7 @@ class HistoryReaderTest {
     }
 
     @Test
+    @Tag("slow")
     void anyTextGivesValidExercisesAndNoFutureDates() {
         List<String> parts = List.of(
                 "1",

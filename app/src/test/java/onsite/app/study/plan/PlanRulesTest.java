@@ -35,6 +35,7 @@ import onsite.exercise.interview.LoopPhase;
 import onsite.exercise.interview.Round;
 import onsite.exercise.interview.RoundType;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +43,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// An experienced coach's rules for study plans, checked with the real content for every company
 /// and level. The candidate starts on a Monday. In long plans, Sundays are off.
+@Tag("slow")
 class PlanRulesTest {
     /// How much of a senior's time goes to each round, in percent and without cards. Domain
     /// questions count as design if the company has no domain round.

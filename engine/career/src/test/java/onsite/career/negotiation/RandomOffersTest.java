@@ -22,9 +22,11 @@ import onsite.career.offer.OfferComparison;
 import onsite.career.offer.StockGrant;
 import onsite.career.offer.StockGrantSize;
 import onsite.career.offer.VestingFrequency;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Rankings, emails and calls for seeded offers, checked against each offer's pay year by year.
+@Tag("slow")
 class RandomOffersTest {
     private static final int SEEDS = 1_000;
     private static final BigDecimal FLAT = BigDecimal.valueOf(100);

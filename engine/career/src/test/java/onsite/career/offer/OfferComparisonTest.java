@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class OfferComparisonTest {
@@ -21,6 +22,7 @@ class OfferComparisonTest {
             Stream.of("USD", "EUR", "GBP", "INR").map(Currency::getInstance).toList();
 
     @Test
+    @Tag("slow")
     void addingAnOfferNeverReordersTheOthersOrChangesWhatTheyPay() {
         for (int seed = 0; seed < 3000; seed++) {
             var random = new Random(seed);

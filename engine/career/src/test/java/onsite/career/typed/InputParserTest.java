@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.career.offer.Money;
 import onsite.career.offer.MoneyFormat;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -234,6 +235,7 @@ class InputParserTest {
     }
 
     @Test
+    @Tag("slow")
     void noTextThrowsAndAnswersEndTheQuestions() {
         List<String> pieces = List.of(
                 "0",

@@ -29,6 +29,7 @@ import onsite.exercise.interview.RoundOutline;
 import onsite.exercise.interview.RoundType;
 import onsite.exercise.interview.Rubric.Criterion;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -278,6 +279,7 @@ class InterviewContentTest {
 
         @ParameterizedTest
         @MethodSource("reviews")
+        @Tag("slow")
         void codeToReviewCompiles(Question question) throws IOException {
             var told = new DiagnosticCollector<JavaFileObject>();
             var task = (JavacTask) ToolProvider.getSystemJavaCompiler()

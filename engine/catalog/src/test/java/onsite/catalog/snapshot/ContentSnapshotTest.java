@@ -12,9 +12,11 @@ import java.util.stream.Stream;
 import onsite.exercise.Problem;
 import onsite.exercise.Slug;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class ContentSnapshotTest {
     private static final Path CONTENT =
             Path.of("../../content").toAbsolutePath().normalize();

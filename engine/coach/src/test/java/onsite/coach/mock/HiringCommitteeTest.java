@@ -14,6 +14,7 @@ import onsite.exercise.interview.Grade;
 import onsite.exercise.interview.LoopPhase;
 import onsite.exercise.interview.RoundType;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -103,6 +104,7 @@ class HiringCommitteeTest {
     }
 
     @Test
+    @Tag("slow")
     void betterGradeNeverMakesTheOutcomeWorse() {
         Random random = new Random(3);
         for (int i = 0; i < 20_000; i++) {

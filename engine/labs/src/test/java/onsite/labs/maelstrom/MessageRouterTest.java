@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -89,6 +90,7 @@ class MessageRouterTest {
     }
 
     @Test
+    @Tag("slow")
     void messagesThatNobodyReadsEndTheRun() {
         MessageRouter router = router(Duration.ofHours(1));
         String large = message("n0", "n1", "{'x':'" + "x".repeat(1 << 20) + "'}");

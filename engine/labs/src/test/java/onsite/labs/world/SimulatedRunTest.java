@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import onsite.labs.world.Fault.Kind;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Plays runs with a server that saves a note, tells `n2`, and replies.
@@ -191,6 +192,7 @@ class SimulatedRunTest {
     }
 
     @Test
+    @Tag("slow")
     void theStoryThatARunTellsGivesTheSameRunAgain() {
         var kinds = EnumSet.noneOf(Kind.class);
         for (int seed = 0; seed < 2_000; seed++) {

@@ -3,12 +3,14 @@ package onsite.systems.blocks.ids;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.HashSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ShortCodeGeneratorTest {
     private static final byte[] SECRET = {1, 2, 3};
 
     @Test
+    @Tag("slow")
     void serversNeverIssueTheSameCode() {
         var seen = new HashSet<String>();
         long lastId = 0;

@@ -8,6 +8,7 @@ import java.util.NavigableMap;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -18,6 +19,7 @@ class GeohashTest {
     /// A city, the date line, both poles, and points all over the world.
     @ParameterizedTest
     @CsvSource({"52.5, 13.4, 0.2", "0, 180, 1", "-17, -180, 5", "90, 0, 3", "-89.9, 70, 2", "0, 0, 90"})
+    @Tag("slow")
     void findsTheSamePointsAsABruteForceSearch(double lat, double lon, double size) {
         var random = new Random(SEED);
         var points =

@@ -26,6 +26,7 @@ import onsite.labs.world.SimulatedRun;
 import onsite.labs.world.Story;
 import onsite.labs.world.StoryRandom;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Plays stories with servers that do what each test tells them to.
@@ -269,6 +270,7 @@ class StoreRulesTest {
     }
 
     @Test
+    @Tag("slow")
     void everyRandomStoryIsFair() {
         for (int stage = 1; stage <= 5; stage++) {
             int early = Math.min(stage, 3);
