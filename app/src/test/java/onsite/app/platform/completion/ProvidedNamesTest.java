@@ -64,8 +64,16 @@ class ProvidedNamesTest {
         assertThat(result.path("verdict").asText()).as("%s", result).isEqualTo("WA");
     }
 
+    /// Go can't mention a package without a member. If the judge hadn't imported it, the error would name the package.
     @Test
     void goHasThePackagesThatTheJudgeImports() throws Exception {
         assertThat(names("go")).contains("heap", "sort", "strconv");
+        for (String name : names("go")) {
+            String source = "func twoSum(a []int, t int) []int { return " + name + ".Missing }";
+
+            assertThat(api.post("/api/v1/runs", ApiClient.body("two-sum", "go", source))
+                            .body())
+                    .contains("undefined: " + name + ".Missing");
+        }
     }
 }

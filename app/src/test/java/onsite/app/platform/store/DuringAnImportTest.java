@@ -20,7 +20,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Pages and verdicts go on during an import.
+/// Two things that keep a long import from holding up pages and verdicts: reminders don't read the board again
+/// after every row, and a group's import doesn't keep one transaction open.
 class DuringAnImportTest {
     private static final Instant NOW = Instant.parse("2026-10-05T12:00:00Z");
     private static final LocalDate TODAY = LocalDate.ofInstant(NOW, ZoneOffset.UTC);

@@ -55,7 +55,7 @@ class PagesUnderLoadTest {
     private Path home;
 
     @Test
-    void everyPageStaysQuick() throws Exception {
+    void everyPageOpensAndCountsALongHistory() throws Exception {
         Path database = home.resolve("onsite.db");
         Store.open(database).close();
         int wrong = fill(database);

@@ -94,7 +94,9 @@ public final class GoDeclarationParser {
     private void declared(Set<String> names) {
         skipLineEnds();
         if (!token().equals("(")) {
-            names.add(token());
+            if (isName(token())) {
+                names.add(token());
+            }
             return;
         }
         List<String> inside = group();

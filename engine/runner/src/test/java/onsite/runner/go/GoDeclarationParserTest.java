@@ -78,7 +78,9 @@ class GoDeclarationParserTest {
                 "`",
                 "/*"
             })
-    void brokenSourceIsLeftToTheCompiler(String source) {
-        assertThat(new GoDeclarationParser(source).types()).doesNotContain("A");
+    void brokenSourceAddsNoTypeAndKeepsThoseBeforeIt(String source) {
+        var parser = new GoDeclarationParser("package p\ntype Before struct{}\n" + source);
+
+        assertThat(parser.types()).containsExactly("Before");
     }
 }
