@@ -176,11 +176,19 @@ suggest_packages() {
     say "Or run: $(install_command "$manager")$suggested"
 }
 
-fetch() {
+# Gives up on a server that has stalled for half a minute. With `progress`, it shows a bar in a terminal.
+fetch() { # ADDRESS FILE [progress]
+    bar=
+    [ ! -t 2 ] || bar=${3:-}
     if command -v curl >/dev/null 2>&1; then
-        curl -fsSL --retry 2 -o "$2" "$1"
+        shown=--silent
+        [ -z "$bar" ] || shown=--progress-bar
+        curl -fSL $shown --connect-timeout 30 --speed-limit 1000 --speed-time 30 --retry 2 -o "$2" "$1"
     elif command -v wget >/dev/null 2>&1; then
-        wget -q -O "$2" "$1"
+        # BusyBox has no --show-progress, and shows its bar unless it's quiet.
+        shown=-q
+        [ -z "$bar" ] || shown=
+        wget $shown -T 30 -t 3 -O "$2" "$1"
     else
         say "Install curl or wget first."
         return 1
@@ -197,7 +205,7 @@ provide_model_file() {
     say "downloading $2/$4"
     mkdir -p "$(dirname "$1/$4")"
     hub=${HF_ENDPOINT:-https://huggingface.co}
-    if fetch "${hub%/}/$2/resolve/$3/$4" "$1/$4.part" && [ "$(sha256_of "$1/$4.part")" = "$5" ]; then
+    if fetch "${hub%/}/$2/resolve/$3/$4" "$1/$4.part" progress && [ "$(sha256_of "$1/$4.part")" = "$5" ]; then
         mv "$1/$4.part" "$1/$4"
     else
         rm -f "$1/$4.part"
@@ -250,7 +258,12 @@ download() ( # jdk | maven
     case $1 in
         jdk) name=temurin-$jdk_needed && fetch_jdk "$unfinished" ;;
         maven) name=maven && fetch_maven "$unfinished" ;;
-    esac || exit 1
+    esac || {
+        [ "$1" != maven ] ||
+            say "Apache's archive sometimes refuses downloads. To use a mirror of its dist folder, set ONSITE_APACHE to the mirror's address."
+        suggest_packages "$1"
+        exit 1
+    }
     set -- "$unfinished"/unpacked/*
     [ ! -d "$1/Contents/Home" ] || set -- "$1/Contents/Home" # on a Mac
     rm -rf "${jdk_downloads:?}/$name"
@@ -259,7 +272,7 @@ download() ( # jdk | maven
 
 # Downloads an archive, verifies it, and unpacks it into FOLDER/unpacked.
 fetch_archive() { # ADDRESS SHA256 FOLDER
-    fetch "$1" "$3/archive.tar.gz" || {
+    fetch "$1" "$3/archive.tar.gz" progress || {
         say "The download failed. Check your connection, and run $0 again."
         return 1
     }

@@ -219,6 +219,18 @@ class FreshMachineTest {
     }
 
     @Test
+    void whenApacheRefusesTheOtherWaysToGetMavenAreNamed() throws Exception {
+        temurin.removeContext("/maven/maven-3/");
+        temurin.createContext("/maven/maven-3/", exchange -> {
+            exchange.sendResponseHeaders(403, -1);
+            exchange.close();
+        });
+
+        assertThat(run("download maven", Map.of()))
+                .contains("The download failed", "ONSITE_APACHE", "apt-get install -y maven", "exit 1");
+    }
+
+    @Test
     void aDamagedMavenIsNotInstalled() throws Exception {
         maven[maven.length / 2] ^= 1;
         assertThat(onAMac("provide maven")).contains("its checksum is wrong", "exit 1");
