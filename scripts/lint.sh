@@ -1,28 +1,21 @@
 #!/usr/bin/env bash
 # Runs the usual linters and type checkers on JavaScript, Python, Go and shell files. Java has its own,
-# in pom.xml. It leaves out content/, the records of older versions, and the files that are older than
-# these checks.
+# in pom.xml. It leaves out content/, the records of older versions, and the files in
+# scripts/linters/older-files.txt. It runs in the bash 3.2 of macOS, which has no mapfile.
 #
-#   scripts/lint.sh          every file that was added since then
+#   scripts/lint.sh          every other file
 #   scripts/lint.sh FILE...  only these
 set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd -P)
 say() { echo "lint: $*" >&2; }
 
-last_unlinted_commit=06c923b3
 tools=$root/target/linters
 python_tools=(ruff==0.17.8 mypy==2.5.0)
 node_tools=(eslint@9.39.1 @eslint/js@9.39.1 globals@17.15.1 typescript@5.9.3)
 
-added_files() {
-    git cat-file -e "$last_unlinted_commit^{commit}" 2>/dev/null || {
-        say "It takes the git history to find the new files. Clone Onsite, or run: git fetch --unshallow"
-        exit 2
-    }
-    {
-        git -c core.quotePath=false diff --name-only --find-renames --diff-filter=A -l0 $last_unlinted_commit
-        git -c core.quotePath=false ls-files --others --exclude-standard
-    } | sed -E '/^(content|app\/src\/test\/recorded\/[0-9]+)\//d'
+linted_files() {
+    git -c core.quotePath=false ls-files --cached --others --exclude-standard |
+        sed -E '/^(content|app\/src\/test\/recorded\/[0-9]+)\//d' | grep -vxFf scripts/linters/older-files.txt
 }
 
 language_of() {
@@ -31,6 +24,7 @@ language_of() {
         *.py) echo python ;;
         *.go) echo go ;;
         *.sh | *.bash) echo shell ;;
+        *.java | *.jte | *.md | *.yaml) ;;
         *)
             case $(head -c 100 "$1" | tr -d '\0' | sed -n 1p) in
                 '#!'*python*) echo python ;;
@@ -80,11 +74,11 @@ lint_python() {
 }
 
 lint_javascript() {
-    local bin=$tools/node/node_modules/.bin log=$tools/tsc.log checked status=0
+    local bin=$tools/node/node_modules/.bin log=$tools/tsc.log file checked=() status=0
     provide_node_tools || return
     cp "$root/scripts/linters/eslint.config.mjs" "$tools/node" # where it finds what it imports
     "$bin/eslint" --max-warnings 0 --config "$tools/node/eslint.config.mjs" "$@" || status=1
-    mapfile -t checked < <(sources "$@")
+    while IFS= read -r file; do checked+=("$file"); done < <(sources "$@")
     [ ${#checked[@]} != 0 ] || return $status
     # It also reads the older files that these import; their errors don't count.
     "$bin/tsc" --allowJs --checkJs --noEmit --strict --pretty false --target esnext --module esnext \
@@ -106,28 +100,25 @@ lint_go() {
             [ "$(dirname "$file")" != "$folder" ] || package+=("${file##*/}")
         done
         (cd "$folder" && CGO_ENABLED=0 GOFLAGS=-mod=mod GOTOOLCHAIN=local go vet "${package[@]}") || status=1
-    done < <(dirname "$@" | sort -u)
+    done < <(for file in "$@"; do dirname "$file"; done | sort -u)
     return $status
 }
 
 if [ $# = 0 ]; then
     cd "$root"
-    added=$(added_files)
-    mapfile -t files <<<"$added"
+    names=$(linted_files)
 else
-    files=("$@")
+    names=$(printf '%s\n' "$@")
 fi
 
-declare -A by_language
-for file in "${files[@]}"; do
-    [ -f "$file" ] || continue
-    language=$(language_of "$file")
-    [ -z "$language" ] || by_language[$language]+=$file$'\n'
-done
+# Lines of LANGUAGE FILE
+classified=$(while IFS= read -r file; do [ ! -f "$file" ] || echo "$(language_of "$file") $file"; done <<<"$names")
 
 failed=0
-for language in "${!by_language[@]}"; do
-    mapfile -t files < <(printf %s "${by_language[$language]}")
+for language in shell python javascript go; do
+    files=()
+    while IFS= read -r file; do files+=("$file"); done < <(sed -n "s/^$language //p" <<<"$classified")
+    [ ${#files[@]} != 0 ] || continue
     say "$language files: ${#files[@]}"
     case $language in
         shell) lint_shell "${files[@]}" ;;

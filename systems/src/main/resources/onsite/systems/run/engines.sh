@@ -1,4 +1,4 @@
-# Starts or stops PostgreSQL, Redis and RabbitMQ from Debian's packages, for development and tests.
+# Starts or stops PostgreSQL, Redis and RabbitMQ from Debian's or Homebrew's packages, for development and tests.
 # Anybody on this machine can use them. POSIX sh.
 #
 #   sh engines.sh start|stop                       all three, on their usual ports
@@ -24,9 +24,23 @@ folder_of() {
     [ "$(id -u)" != 0 ] || chown "$1" "$folder/$1"
 }
 
-for each in /usr/lib/postgresql/*/bin; do postgresql=$each; done
+# Neither Debian nor Homebrew puts these on the PATH. The last one that exists wins.
+postgresql=
+for each in "$(dirname "$(command -v initdb || echo /none/initdb)")" \
+    /usr/local/opt/postgresql@*/bin /opt/homebrew/opt/postgresql@*/bin /usr/lib/postgresql/*/bin; do
+    [ ! -x "$each/initdb" ] || postgresql=$each
+done
+rabbitmq=
+for each in /usr/local/opt/rabbitmq/sbin /opt/homebrew/opt/rabbitmq/sbin /usr/lib/rabbitmq/bin; do
+    [ ! -x "$each/rabbitmq-server" ] || rabbitmq=$each
+done
+
+missing() { # NAME DEBIAN HOMEBREW
+    echo "$1 isn't installed. On Debian, run: sudo apt-get install $2. With Homebrew, run: brew install $3" >&2
+}
 
 start_postgresql() {
+    [ -n "$postgresql" ] || { missing PostgreSQL postgresql postgresql@17; return 1; }
     folder_of postgres
     data=$folder/postgres/data
     [ -d "$data" ] || as postgres "$postgresql/initdb" -D "$data" -U onsite -A trust -E UTF8
@@ -39,6 +53,7 @@ stop_postgresql() {
 }
 
 start_redis() {
+    command -v redis-server >/dev/null || { missing Redis redis-server redis; return 1; }
     folder_of redis
     as redis redis-server --bind 127.0.0.1 --port "$1" --daemonize yes \
         --dir "$folder/redis" --logfile "$folder/redis/log" --appendonly yes
@@ -52,7 +67,9 @@ stop_redis() {
 [ -z "${3:-}" ] || export ERL_EPMD_PORT=$(($3 + 2))
 
 start_rabbitmq() {
+    [ -n "$rabbitmq" ] || { missing RabbitMQ rabbitmq-server rabbitmq; return 1; }
     folder_of rabbitmq
+    detached=$(command -v setsid || echo nohup) # macOS has no setsid
     as rabbitmq env HOME="$folder/rabbitmq" ERL_EPMD_ADDRESS=127.0.0.1 \
         RABBITMQ_NODENAME=onsite@localhost RABBITMQ_NODE_IP_ADDRESS=127.0.0.1 \
         RABBITMQ_NODE_PORT="$1" RABBITMQ_DIST_PORT=$(($1 + 1)) \
@@ -61,7 +78,7 @@ start_rabbitmq() {
         RABBITMQ_ADVANCED_CONFIG_FILE="$folder/advanced.config" \
         RABBITMQ_PID_FILE="$folder/rabbitmq/pid" \
         RABBITMQ_ENABLED_PLUGINS_FILE="$folder/rabbitmq/plugins" \
-        setsid /usr/lib/rabbitmq/bin/rabbitmq-server >"$folder/rabbitmq/log" 2>&1 </dev/null &
+        "$detached" "$rabbitmq/rabbitmq-server" >"$folder/rabbitmq/log" 2>&1 </dev/null &
 }
 
 # It closes its port long before it has ended, and can't start again until then.
