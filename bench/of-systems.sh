@@ -13,4 +13,4 @@ shift
 # shellcheck disable=SC2086
 exec "$JAVA_HOME/bin/java" --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow \
     --add-modules jdk.incubator.vector ${BENCH_OPTIONS:-} \
-    -cp "systems/bench/target/systems-bench-1.jar:systems/bench/target/lib/*" "$main" "$PWD" "$@"
+    -cp "systems/bench/target/systems-bench.jar:systems/bench/target/lib/*" "$main" "$PWD" "$@"

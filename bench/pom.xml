@@ -4,16 +4,16 @@
   <parent>
     <groupId>onsite</groupId>
     <artifactId>onsite</artifactId>
-    <version>1</version>
+    <version>${revision}</version>
   </parent>
   <artifactId>bench</artifactId>
   <dependencies>
     <dependency><groupId>onsite</groupId><artifactId>exercise</artifactId></dependency>
     <dependency><groupId>onsite</groupId><artifactId>runner</artifactId></dependency>
-    <dependency><groupId>com.microsoft.playwright</groupId><artifactId>playwright</artifactId><version>1.62.0</version></dependency>
+    <dependency><groupId>com.microsoft.playwright</groupId><artifactId>playwright</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>org.xerial</groupId><artifactId>sqlite-jdbc</artifactId><scope>runtime</scope></dependency>
-    <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><version>42.7.14</version><scope>runtime</scope></dependency>
+    <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-nop</artifactId><version>2.0.17</version><scope>runtime</scope></dependency>
   </dependencies>
   <build>

@@ -4,7 +4,7 @@
 . "$root/scripts/commit.sh"
 
 built=$root/app/target/onsite
-classes=$root/app/target/app-1.jar:$built/lib/*
+classes=$root/app/target/app.jar:$built/lib/*
 megabytes_needed=1000
 
 # Folders count as well: their time changes when a file is taken away.
@@ -59,7 +59,7 @@ build() {
 
 if [ "${1:-}" = mcp ]; then
     # An app waits only seconds for an answer. The last build will do, because it passes each call on to the server.
-    [ -f "$root/app/target/app-1.jar" ] && [ -d "$built/lib" ] ||
+    [ -f "$root/app/target/app.jar" ] && [ -d "$built/lib" ] ||
         refuse "Onsite isn't built yet. Run $root/onsite in a terminal, and then connect again."
     find_jdk || exit 2
 elif stale; then

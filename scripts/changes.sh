@@ -26,12 +26,22 @@ uncommitted_files() {
     git ls-files --others --exclude-standard 2>/dev/null || true
 }
 
-# The test classes of some modules, as Surefire's patterns name them.
-test_classes() {
+test_files() { # MODULE...
     local module
     for module in "$@"; do
-        [ ! -d "$module/src/test/java" ] || find "$module/src/test/java" -name '*Test.java' | sed 's#.*/src/test/java/##'
+        [ ! -d "$module/src/test/java" ] || find "$module/src/test/java" -name '*Test.java'
     done
+}
+
+# The test files of a class or a package, with its subpackages. The name may leave out its first parts:
+# TutorTest, tutor.TutorTest and interview.tutor all work. Fails if there are none.
+tests_named() { # NAME
+    local name=${1%.java}
+    # shellcheck disable=SC2046
+    test_files $(modules) | awk -v name="/$(echo "$name" | tr . /)" '
+        { path = $0; sub(/.*\/src\/test\/java/, "", path); sub(/\.java$/, "/", path) }
+        index(path, name "/") { print; found = 1 }
+        END { exit !found }'
 }
 
 # The modules with uncommitted changes, or else those of the last commit. Never empty: a module without

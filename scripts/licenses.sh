@@ -7,6 +7,7 @@ export LC_ALL=C
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd -P)
 jars=$1
 output=$2
+version=$("$root/scripts/version.sh")
 
 # Copies the files that licenses/jars.txt lists for a jar, and fails if it lists none.
 copy_listed() { # NAME FOLDER
@@ -29,7 +30,8 @@ copy_contained() { # JAR FOLDER
 }
 
 is_ours() { # NAME
-    [ -f "$root/${1%-1}/pom.xml" ] || [ -f "$root/engine/${1%-1}/pom.xml" ]
+    local module=${1%-"$version"}
+    [ -f "$root/$module/pom.xml" ] || [ -f "$root/engine/$module/pom.xml" ]
 }
 
 mkdir "$output"

@@ -29,7 +29,7 @@ done
 . "$root/scripts/jdk.sh"
 . "$root/scripts/commit.sh"
 find_jdk || exit 2
-[ -f "$root/app/target/app-1.jar" ] || refuse "There's no build to pack. Run ./onsite package."
+[ -f "$root/app/target/app.jar" ] || refuse "There's no build to pack. Run ./onsite package."
 tar=$(command -v gtar || echo tar)
 [[ $("$tar" --version) == *GNU* ]] || refuse "Packing needs GNU tar. On macOS, run: brew install gnu-tar"
 for program in zip unzip; do
@@ -58,7 +58,7 @@ esac
 # Every file gets the time of the commit.
 export SOURCE_DATE_EPOCH=${SOURCE_DATE_EPOCH:-$(git -C "$root" log -1 --format=%ct 2>/dev/null || echo 1700000000)}
 moment=$(date -d "@$SOURCE_DATE_EPOCH" +%Y%m%d%H%M.%S 2>/dev/null || date -r "$SOURCE_DATE_EPOCH" +%Y%m%d%H%M.%S)
-version=1+$moment
+version=$("$root/scripts/version.sh")+$moment
 
 mkdir -p "$output"
 output=$(cd "$output" && pwd -P)
@@ -106,7 +106,7 @@ add_gods() {
 }
 
 copy_program() {
-    cp "$root/app/target/app-1.jar" "$root"/app/target/onsite/lib/*.jar "$folder/lib"
+    cp "$root/app/target/app.jar" "$root"/app/target/onsite/lib/*.jar "$folder/lib"
     swap_postgres
     add_gods
     "$root/scripts/vim.sh" "$folder/lib" || refuse "A package has to include the editor's Vim keys."
@@ -114,9 +114,12 @@ copy_program() {
     zip -qd "$folder"/lib/sqlite-jdbc-*.jar 'org/sqlite/native/*' -x "org/sqlite/native/$sqlite/*"
     zip -qd "$folder"/lib/onnxruntime-*.jar 'ai/onnxruntime/native/*' -x "ai/onnxruntime/native/$onnx/*"
     [ "$onnx" != osx-aarch64 ] || zip -qd "$folder"/lib/onnxruntime-*.jar '*.dSYM/*' # 73 MB of debugging symbols
-    "$tar" -C "$root" --exclude=__pycache__ --exclude=.DS_Store -cf - onsite content docs bench/results README.md LICENSE |
+    "$tar" -C "$root" --exclude=__pycache__ --exclude=.DS_Store -cf - onsite content docs bench/results \
+        README.md CHANGELOG.md SECURITY.md LICENSE |
         "$tar" -C "$folder" --no-same-owner -xf -
     "$root/scripts/licenses.sh" "$folder/lib" "$folder/licenses"
+    "$root/scripts/sbom.sh" "$folder" -Dpostgres.platform="$postgres" ||
+        refuse "Maven couldn't list the libraries for the SBOM. It needs a connection the first time."
     commit_of "$root" >"$folder/lib/commit"
     # Tells the launcher whether its cache is for this package.
     echo "$platform $version $(cat "$folder"/lib/*.jar "$folder/lib/commit" "$folder/runtime/release" | cksum)" >"$folder/lib/build"

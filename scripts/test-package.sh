@@ -73,6 +73,10 @@ check_licenses() { # FOLDER
         "$1"/licenses/{gods-v1*/*/*/*,gods-v2*/*/*/*/*,lucide-static/*/*/*/*/*}/LICENSE "$1/runtime/legal/java.base"; do
         [ -s "$file" ] || fail "there's no $file"
     done
+    python3 -m json.tool "$1/sbom.cdx.json" >"$work/sbom.json" || fail "the SBOM isn't JSON"
+    for file in maven/io.airlift/aircompressor maven/org.webjars.npm/lodash golang/github.com/emirpasic/gods npm/%40replit generic/openjdk; do
+        grep -q "pkg:$file" "$work/sbom.json" || fail "the SBOM lacks $file"
+    done
 }
 
 # Pipes the installer into a shell, as curl does.

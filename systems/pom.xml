@@ -4,7 +4,7 @@
   <parent>
     <groupId>onsite</groupId>
     <artifactId>onsite</artifactId>
-    <version>1</version>
+    <version>${revision}</version>
   </parent>
   <artifactId>systems</artifactId>
 
@@ -17,7 +17,7 @@
     <dependency><groupId>org.xerial</groupId><artifactId>sqlite-jdbc</artifactId></dependency>
     <dependency><groupId>com.zaxxer</groupId><artifactId>HikariCP</artifactId></dependency>
     <dependency><groupId>org.jdbi</groupId><artifactId>jdbi3-core</artifactId></dependency>
-    <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><version>42.7.14</version></dependency>
+    <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId></dependency>
     <dependency><groupId>io.lettuce</groupId><artifactId>lettuce-core</artifactId><version>7.7.0.RELEASE</version></dependency>
     <dependency><groupId>com.rabbitmq</groupId><artifactId>amqp-client</artifactId><version>5.37.1</version></dependency>
 
@@ -33,7 +33,7 @@
     <dependency><groupId>onsite</groupId><artifactId>linearizability</artifactId><scope>test</scope></dependency>
 
     <!-- a peer to compare with -->
-    <dependency><groupId>com.bucket4j</groupId><artifactId>bucket4j_jdk17-core</artifactId><version>8.19.0</version><scope>test</scope></dependency>
+    <dependency><groupId>com.bucket4j</groupId><artifactId>bucket4j_jdk17-core</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>

@@ -4,7 +4,7 @@
   <parent>
     <groupId>onsite</groupId>
     <artifactId>onsite</artifactId>
-    <version>1</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>harness</artifactId>

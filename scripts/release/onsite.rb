@@ -14,6 +14,6 @@ class Onsite < Formula
   end
 
   test do
-    assert_match "Onsite 1", shell_output("#{bin}/onsite --version")
+    assert_match "Onsite #{version}", shell_output("#{bin}/onsite --version")
   end
 end

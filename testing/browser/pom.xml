@@ -4,7 +4,7 @@
   <parent>
     <groupId>onsite</groupId>
     <artifactId>onsite</artifactId>
-    <version>1</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>browser</artifactId>
@@ -13,7 +13,7 @@
   </properties>
   <dependencies>
     <dependency><groupId>onsite</groupId><artifactId>app</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>com.microsoft.playwright</groupId><artifactId>playwright</artifactId><version>1.62.0</version><scope>test</scope></dependency>
+    <dependency><groupId>com.microsoft.playwright</groupId><artifactId>playwright</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.deque.html.axe-core</groupId><artifactId>playwright</artifactId><version>4.11.0</version><scope>test</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
   </dependencies>
   <build>
@@ -28,4 +28,12 @@
       </plugin>
     </plugins>
   </build>
+  <profiles>
+    <!-- These tests need Chromium and a built Onsite, so plain Maven runs them only by name. See ./check browser. -->
+    <profile>
+      <id>no-browser</id>
+      <activation><property><name>!test</name></property></activation>
+      <properties><skipTests>true</skipTests></properties>
+    </profile>
+  </profiles>
 </project>

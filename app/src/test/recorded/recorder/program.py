@@ -91,7 +91,8 @@ def prepare(checkout):
     solutions.mkdir()
     archive = subprocess.run(["git", "archive", SOLUTIONS + ":content", "problems", "threads", "objects"], cwd=root, capture_output=True, check=True)
     subprocess.run(["tar", "x"], input=archive.stdout, cwd=solutions, check=True)
-    built = f"{root}/app/target/app-1.jar:{root}/app/target/onsite/lib/*"
+    jar = "app.jar" if (root / "app/target/app.jar").exists() else "app-1.jar"
+    built = f"{root}/app/target/{jar}:{root}/app/target/onsite/lib/*"
     source = (root / "app/src/main/java/onsite/app/Main.java").read_text()
     (work / "Main.java").write_text(source.replace("import java.time.Clock;", "").replace("Clock.systemUTC()", "new SetClock()"))
     (work / "SetClock.java").write_text(CLOCK)

@@ -24,7 +24,7 @@ import onsite.app.platform.terminal.Terminal;
 /// - `onsite.templates`: in development, the template source folder
 /// - `onsite.out`, `onsite.err`, `onsite.in`: `terminal` if that stream is interactive
 /// - `onsite.launcher`: the launcher's own path
-/// - `onsite.commit`: for `--version`, the commit of the clone or package
+/// - `onsite.commit`: for `--version` and Setup, the commit of the clone or package
 /// - `onsite.untrained`, `onsite.native`: for a server without an AOT cache (`BackgroundAotTraining`,
 ///   `SqliteNativeLibrary`)
 ///

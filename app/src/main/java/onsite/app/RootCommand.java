@@ -39,6 +39,7 @@ import onsite.app.platform.setup.ModelsCommand;
 import onsite.app.platform.setup.RecoverCommand;
 import onsite.app.platform.setup.RestoreCommand;
 import onsite.app.platform.setup.ServerUrlCommand;
+import onsite.app.platform.setup.Version;
 import onsite.app.platform.terminal.ExitCode;
 import onsite.app.platform.terminal.Terminal;
 import onsite.app.study.cards.CardReviewCommand;
@@ -64,12 +65,19 @@ import picocli.CommandLine.Mixin;
         },
         sortOptions = false,
         mixinStandardHelpOptions = true,
-        version = {"Onsite 1", "commit ${sys:onsite.commit:-unknown}"})
+        versionProvider = RootCommand.VersionLines.class)
 public final class RootCommand implements Callable<Integer> {
     private final IntFunction<Integer> server;
 
     @Mixin
     private ServeCommand.Port port = new ServeCommand.Port();
+
+    static final class VersionLines implements CommandLine.IVersionProvider {
+        @Override
+        public String[] getVersion() {
+            return new String[] {"Onsite " + Version.number(), "commit " + Version.commit()};
+        }
+    }
 
     private RootCommand(IntFunction<Integer> server) {
         this.server = server;

@@ -56,8 +56,9 @@ class RootCommandTest {
     }
 
     @Test
-    void theVersionKeepsItsFirstLineAndAddsTheCommit() {
-        assertThat(run("--version").out()).isEqualTo("Onsite 1\ncommit unknown\n");
+    void theVersionKeepsItsFirstLineAndAddsTheCommit() throws Exception {
+        String version = Patterns.find("<revision>(.+)</revision>", Files.readString(Path.of("../pom.xml")));
+        assertThat(run("--version").out()).isEqualTo("Onsite " + version + "\ncommit unknown\n");
     }
 
     @BeforeAll

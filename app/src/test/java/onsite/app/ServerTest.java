@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import onsite.app.platform.web.WebServer;
 import org.assertj.core.api.Assertions;
+import org.jsoup.Jsoup;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -55,6 +56,12 @@ class ServerTest {
     @AfterAll
     static void stop() {
         server.close();
+    }
+
+    @Test
+    void setupShowsTheVersionBesideTheCommit() throws Exception {
+        assertThat(Jsoup.parse(api.get("/setup").body()).select("#version").text())
+                .matches("Onsite \\d+\\.\\d+\\.\\d+, commit unknown");
     }
 
     @Test

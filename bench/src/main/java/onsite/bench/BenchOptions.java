@@ -82,7 +82,7 @@ record BenchOptions(
     }
 
     private static Path built(Path checkout) {
-        if (!Files.isRegularFile(checkout.resolve("app/target/app-1.jar"))) {
+        if (!Files.isDirectory(checkout.resolve("app/target/onsite/lib"))) {
             throw new IllegalArgumentException(checkout + " isn't a built checkout. Run ./onsite --help in it first.");
         }
         return checkout;

@@ -11,9 +11,8 @@ import org.jspecify.annotations.Nullable;
 /// A built checkout, packed and installed as users get it. Its own launcher would rebuild and train
 /// in place; this way, the checkout is only read, and may belong to another account.
 final class InstalledBuild implements AutoCloseable {
-    /// A change to any of these requires a new archive.
-    private static final List<String> PACKED =
-            List.of("onsite", "scripts", "content", "app/target/app-1.jar", "app/target/onsite/lib");
+    /// A change to any of these requires a new archive. Every build fills `lib` again.
+    private static final List<String> PACKED = List.of("onsite", "scripts", "content", "app/target/onsite/lib");
 
     private static final Duration TRAINING_MAX = Duration.ofMinutes(3);
 

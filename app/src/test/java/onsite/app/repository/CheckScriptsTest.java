@@ -172,6 +172,32 @@ class CheckScriptsTest {
     }
 
     @Test
+    void aTestIsNamedByItsClassOrItsPackage() throws Exception {
+        write("pom.xml", "<module>app</module>\n");
+        String plan = "app/src/test/java/onsite/study/plan/TodayTest.java";
+        String cards = "app/src/test/java/onsite/study/cards/NotTodayTest.java";
+        write(plan, "");
+        write(cards, "");
+        String named = ". \"$scripts/changes.sh\"; tests_named ";
+
+        for (String name : new String[] {"TodayTest", "TodayTest.java", "plan", "onsite.study.plan.TodayTest"}) {
+            assertThat(bash(named + name)).as(name).isEqualTo(plan + "\nexit 0");
+        }
+        assertThat(bash(named + "onsite.study")).contains(plan, cards);
+        assertThat(bash(named + "Today")).isEqualTo("exit 1");
+        assertThat(bash(named + "src")).isEqualTo("exit 1");
+    }
+
+    /// macOS still comes with that bash.
+    @Test
+    void theScriptsUseNothingThatBash3Lacks() throws Exception {
+        String newer = "^[^#]*(mapfile|readarray|(declare|local) -[An]|\\$\\{[a-z_]+(,,|\\^\\^)|&>>|\\|&)";
+
+        assertThat(bash("cd \"$scripts/..\"; grep -nE '" + newer + "' check .ci/run scripts/*.sh"))
+                .isEqualTo("exit 1");
+    }
+
+    @Test
     @Tag("slow")
     void gitSaysWhichModulesAndExercisesChanged() throws Exception {
         String commit = "git add -A; git -c user.name=a -c user.email=a@b commit -qm change; ";

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import onsite.runner.sandbox.ExecutableFinder;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -26,6 +27,7 @@ class LauncherTest {
 
     private Path root;
     private String training = "no";
+    private Map<String, String> variables = Map.of();
 
     @BeforeEach
     void copyLauncher() throws IOException {
@@ -57,8 +59,8 @@ class LauncherTest {
                 done
                 """);
         Path lib = Files.createDirectories(root.resolve("lib"));
-        if (!Files.exists(lib.resolve("app-1.jar"))) {
-            Files.createFile(lib.resolve("app-1.jar"));
+        if (!Files.exists(lib.resolve("app.jar"))) {
+            Files.createFile(lib.resolve("app.jar"));
         }
         Files.writeString(lib.resolve("build"), "linux-x64 " + build + "\n");
         Files.writeString(lib.resolve("commit"), "0123abc\n");
@@ -138,6 +140,7 @@ class LauncherTest {
         builder.environment().put("XDG_CACHE_HOME", folder + "/cache");
         builder.environment().put("ONSITE_TRAINING", training);
         builder.environment().remove("ONSITE_DOWNLOAD_JDK");
+        builder.environment().putAll(variables);
         return builder.start();
     }
 
@@ -171,6 +174,20 @@ class LauncherTest {
         pack("1");
         program(root.resolve("runtime/bin/java"), "echo \"$@\"");
         assertThat(launch("--version")).contains(" -Donsite.commit=0123abc ");
+        assertThat(launch("--port", "0")).contains(" -Donsite.commit=0123abc ");
+    }
+
+    @Test
+    void aDebuggerReachesOnlyOnsitesOwnJvm() throws Exception {
+        String debugger = "-agentlib:jdwp=transport=dt_socket,server=y,address=5005";
+        pack("1");
+        program(root.resolve("runtime/bin/java"), "echo \"$@\" \"inherited:$ONSITE_JAVA_OPTIONS.\"");
+
+        variables = Map.of("ONSITE_JAVA_OPTIONS", debugger + " -Xmx2g");
+        assertThat(launch("--port", "0")).containsSubsequence("-Xmx512m", debugger + " -Xmx2g", "inherited:.");
+
+        variables = Map.of("JAVA_TOOL_OPTIONS", debugger);
+        assertThat(launch("--port", "0")).contains("set ONSITE_JAVA_OPTIONS").doesNotContain(debugger);
     }
 
     @Test
@@ -208,7 +225,7 @@ class LauncherTest {
         assertThat(launch("mcp")).contains("isn't built yet", "exit 2");
 
         Files.createDirectories(root.resolve("app/target/onsite/lib"));
-        Files.createFile(root.resolve("app/target/app-1.jar"));
+        Files.createFile(root.resolve("app/target/app.jar"));
         assertThat(launch("mcp")).as("Java starts with the empty jar").contains("onsite.app.Main");
         assertThat(folder.resolve("built")).doesNotExist();
     }

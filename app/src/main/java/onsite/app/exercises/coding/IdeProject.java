@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,9 +31,9 @@ import onsite.exercise.Type;
 import onsite.harness.NameMatcher;
 import onsite.judge.SignatureAdapters;
 import onsite.runner.cpp.CppSignatures;
-import onsite.runner.language.Jars;
 import onsite.runner.language.SignatureTypeCollector;
 import onsite.runner.language.StarterCode;
+import onsite.runner.node.Lodash;
 
 /// The files with which VS Code and IntelliJ resolve a problem's given types, and run and debug its examples.
 ///
@@ -105,7 +104,7 @@ final class IdeProject {
     private String value(String name) {
         return switch (name) {
             case "extension" -> language.extension();
-            case "lodash" -> lodash();
+            case "lodash" -> Lodash.source();
             case "given" -> driver.given() + externs();
             case "call" -> call;
             case "declarations" -> driver.declarations();
@@ -157,16 +156,6 @@ final class IdeProject {
                 .map(use -> "\nimport \"" + use.group(1) + "\"\n")
                 .distinct()
                 .collect(joining());
-    }
-
-    private static String lodash() {
-        try {
-            SortedMap<String, byte[]> files = Jars.entriesBeside(
-                    "META-INF/maven/org.mvnpm/lodash/pom.properties", path -> path.endsWith("/lodash.min.js"));
-            return new String(files.firstEntry().getValue(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     private String methods(Function<Method, String> text, String separator) {

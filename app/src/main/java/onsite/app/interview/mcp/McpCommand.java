@@ -10,6 +10,7 @@ import java.security.SecureRandom;
 import java.util.concurrent.CompletableFuture;
 import onsite.app.platform.command.CommandContext;
 import onsite.app.platform.context.Feature;
+import onsite.app.platform.setup.Version;
 import picocli.CommandLine.Command;
 
 @Command(name = "mcp", description = "Lets your AI assistant hold an interview. Setup shows how to connect it.")
@@ -31,7 +32,7 @@ public record McpCommand(CommandContext context, InputStream in) implements Runn
         var input = new WatchedInput(in);
         McpSyncServer server = McpServer.sync(new SerialStdioTransport(input, context.out()))
                 .validateToolInputs(false) // InterviewTools does, once it has dropped the nulls
-                .serverInfo("onsite", "1")
+                .serverInfo("onsite", Version.number())
                 .instructions(InterviewTools.RULES)
                 .capabilities(McpSchema.ServerCapabilities.builder()
                         .tools(false)

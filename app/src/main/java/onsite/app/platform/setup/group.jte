@@ -1,4 +1,5 @@
 @import onsite.app.platform.store.Role
+@import onsite.app.platform.setup.Version
 @param onsite.app.platform.web.PageLayout chrome
 @param onsite.app.platform.setup.SetupView.Page view
 !{var machine = view.machine();}
@@ -39,5 +40,6 @@
   <p class="notice">The interviewer uses a language model: what you type or say in an interview goes to ${view.choice().server().get().recipient()}, as text.</p>
   @endif
   <p><a href="/erase">Erase data</a></p>
+  <p class="muted" id="version">Onsite ${Version.number()}, commit ${Version.commit()}</p>
 </div>
 `)

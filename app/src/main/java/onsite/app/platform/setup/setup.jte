@@ -1,5 +1,6 @@
 @import onsite.app.platform.web.PageLayout
 @import onsite.app.platform.setup.SetupView
+@import onsite.app.platform.setup.Version
 @param PageLayout chrome
 @param SetupView.Page view
 !{var machine = view.machine();}
@@ -60,6 +61,7 @@
       <li><a href="/erase">Erase data</a></li>
       <li><button type="button" class="link" data-do="keys">Keyboard shortcuts</button> <kbd aria-hidden="true">?</kbd></li>
     </ul>
+    <p class="muted" id="version">Onsite ${Version.number()}, commit ${Version.commit()}</p>
   </aside>
 </div>
 `)

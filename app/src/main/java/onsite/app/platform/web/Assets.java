@@ -179,7 +179,7 @@ public final class Assets {
             "image/svg+xml");
 
     /// The jars that submissions in Node use. They declare import names, too, but no page may load them.
-    private static final Set<String> NODE_ONLY = Set.of("sucrase", "ts-interface-checker", "lodash");
+    private static final Set<String> NODE_ONLY = Set.of("sucrase", "ts-interface-checker");
 
     /// The modules that `modes.js` imports when a page first shows their language, and those of `vim.js`.
     private static final Set<String> ON_DEMAND = Set.of(

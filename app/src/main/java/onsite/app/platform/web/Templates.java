@@ -41,6 +41,8 @@ public final class Templates {
     public static Templates inDevelopment(Path source, Path classes, Supplier<SandboxStatus> protection) {
         TemplateEngine engine = TemplateEngine.create(new SourceFolder(source), classes, ContentType.Html);
         engine.setTrimControlStructures(true);
+        // The systems' jar holds sources to read, which javac would compile into the current folder.
+        engine.setCompileArgs("-implicit:none");
         return new Templates(engine, Assets.load()::hashedAgain, protection);
     }
 

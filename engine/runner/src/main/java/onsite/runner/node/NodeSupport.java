@@ -54,8 +54,8 @@ final class NodeSupport implements Installation {
             List.of("/usr/share/nodejs", "/usr/lib/node_modules/cjs-module-lexer", "/usr/lib/node_modules/undici");
 
     /// Each library's files to use, as a regular expression.
-    private static final Map<String, String> LIBRARIES = Map.of(
-            "sucrase", "dist/(?!esm/).*\\.js", "ts-interface-checker", "dist/.*\\.js", "lodash", "lodash\\.min\\.js");
+    private static final Map<String, String> LIBRARIES =
+            Map.of("sucrase", "dist/(?!esm/).*\\.js", "ts-interface-checker", "dist/.*\\.js");
 
     private static final String FAST_QUEUES = "fastQueues";
     private static final String LIBRARIES_FILE = "libraries.json";
@@ -166,6 +166,7 @@ final class NodeSupport implements Installation {
                     .forEach((path, bytes) -> libraries.put(
                             path.replaceFirst(root, name + "/"), new String(bytes, StandardCharsets.UTF_8)));
         }
+        libraries.put("lodash/lodash.min.js", Lodash.source());
         var files = Jars.entriesBeside("onsite/runner/node/harness.cjs", path -> path.endsWith(".cjs"));
         files.put(LIBRARIES_FILE, libraries.toString().getBytes(StandardCharsets.UTF_8));
         int hash = Arrays.deepHashCode(files.values().toArray());
