@@ -1,4 +1,5 @@
-# Tests every change on Linux and macOS. A tag such as v1.2 also makes a release.
+# Tests every change on Linux and macOS. A tag such as v1.2.0 also makes a release, if every job passes.
+# full.yml runs the other tests once a week.
 #
 # Repository variables, all optional:
 #   RELEASE_ADDRESS  serves each release in a folder named after its tag; default: this repository's releases
@@ -16,6 +17,23 @@ permissions:
   contents: read
 
 jobs:
+  # ./check and ./check gate. They install what they need as root on Debian, and mount disks and make namespaces.
+  gate:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    container:
+      image: debian:13
+      options: --privileged --init
+    steps:
+      - run: apt-get update && apt-get install -y bzip2 ca-certificates curl git procps
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0 # to find the exercises that changed last
+          persist-credentials: false
+      - run: git config --global --add safe.directory "$PWD"
+      - uses: mamba-org/setup-micromamba@v2
+      - run: .ci/run
+
   test:
     strategy:
       fail-fast: false
@@ -51,7 +69,7 @@ jobs:
       - if: github.ref_type == 'tag'
         run: ./onsite package
       - if: github.ref_type == 'tag'
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v6
         with:
           name: packages-${{ matrix.os }}
           path: target/packages/onsite-*
@@ -106,14 +124,14 @@ jobs:
         run: docker save onsite | gzip >"onsite-image-$PROCESSOR.tar.gz"
         shell: bash
       - if: github.ref_type == 'tag'
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v6
         with:
           name: image-${{ matrix.processor }}
           path: onsite-image-*.tar.gz
 
   release:
     if: github.ref_type == 'tag'
-    needs: [test, toolchains, image]
+    needs: [gate, test, toolchains, image]
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     permissions:
@@ -124,7 +142,7 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v7
         with:
           path: target/release
           merge-multiple: true
@@ -133,8 +151,12 @@ jobs:
           ADDRESS: ${{ vars.RELEASE_ADDRESS || format('{0}/{1}/releases/download', github.server_url, github.repository) }}
           GH_TOKEN: ${{ github.token }}
         run: |
+          version=$(scripts/version.sh)
+          [ "$TAG" = "v$version" ] || { echo "The tag is $TAG, but pom.xml has the version $version."; exit 1; }
+          awk -v version="$version" '/^## / { shown = $2 == version; next } shown' CHANGELOG.md >target/notes.md
+          [ -s target/notes.md ] || { echo "CHANGELOG.md has no section for $version."; exit 1; }
           scripts/release.sh target/release "$TAG" "$ADDRESS/$TAG"
-          gh release create "$TAG" --verify-tag --generate-notes target/release/*
+          gh release create "$TAG" --verify-tag --notes-file target/notes.md target/release/*
       - name: Update the Homebrew tap
         if: vars.TAP
         env:
