@@ -9,7 +9,8 @@ work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
 MAVEN_OPTS="${MAVEN_OPTS:-} --sun-misc-unsafe-memory-access=allow" mvn -B -q -f "$root/pom.xml" -pl app -am cyclonedx:makeBom \
-    -DoutputDirectory="$work" -DoutputFormat=json -DprojectType=application -Dcyclonedx.skipAttach -DincludeProvidedScope=false "${@:2}" >"$work/log" 2>&1 || {
+    -DoutputDirectory="$work" -DoutputFormat=json -DprojectType=application -Dcyclonedx.skipAttach \
+    -DincludeProvidedScope=false "${@:2}" >"$work/log" 2>&1 || {
     cat "$work/log" >&2
     exit 1
 }
@@ -29,7 +30,6 @@ other_components() {
     component platform openjdk "$version" "pkg:generic/openjdk@$version"
 }
 
-# Each module overwrites the file, and the app comes last.
 other_components >"$work/others"
 awk -v others="$work/others" '{ print } /^  "components" : \[/ { while ((getline line <others) > 0) print line; added = 1 }
     END { exit !added }' "$work/bom.json" >"$folder/sbom.cdx.json"

@@ -22,7 +22,8 @@ class ApiReferenceTest {
                 .map(request -> request.group(1) + PREFIX + request.group(2))
                 .toList();
 
-        try (Server server = Server.start(TestContext.of(home, System.err), 0)) {
+        var context = TestContext.of(home, System.err);
+        try (Server server = Server.start(context, 0)) {
             assertThat(Route.all(server))
                     .filteredOn(route -> route.path().startsWith(PREFIX))
                     .map(Route::toString)

@@ -69,17 +69,19 @@ final class ManualPicturesTest {
             }""";
 
     /// The database is sized for the requests that miss the cache.
-    private static final String FEED = """
-            entry: feed
-            components:
-              feed:
-                kind: service
-                machines: %d
-                calls: [{to: cache, for: feed}, {to: posts, for: post}, {to: fanout, for: post, wait: false}]
-              cache: {kind: cache, machines: %d, assume: {hits: 90%%}, misses: [posts]}
-              fanout: {kind: worker, machines: %d, calls: [posts]}
-              posts: {kind: database, machines: %d}
-            """;
+    private static String feedDesign(long size) {
+        return """
+                entry: feed
+                components:
+                  feed:
+                    kind: service
+                    machines: %d
+                    calls: [{to: cache, for: feed}, {to: posts, for: post}, {to: fanout, for: post, wait: false}]
+                  cache: {kind: cache, machines: %d, assume: {hits: 90%%}, misses: [posts]}
+                  fanout: {kind: worker, machines: %d, calls: [posts]}
+                  posts: {kind: database, machines: %d}
+                """.formatted(7 * size, 3 * size, 2 * size, size);
+    }
 
     @Test
     void everyPictureIsTaken(@TempDir Path home, Stage stage) throws IOException {
@@ -159,7 +161,7 @@ final class ManualPicturesTest {
 
         long size = Math.ceilDiv(millions * feeds, 200);
         page.getByText("Your design as text").click();
-        page.locator("#drawing").fill(FEED.formatted(7 * size, 3 * size, 2 * size, size));
+        page.locator("#drawing").fill(feedDesign(size));
         assertThat(page.locator(".needs .good")).hasCount(3);
         new Whiteboard(page).saved();
         page.reload();

@@ -20,7 +20,8 @@ class WelcomePageTest {
 
     @BeforeAll
     static void open(@TempDir Path home) throws Exception {
-        try (Server server = Server.start(TestContext.of(home, System.err), 0)) {
+        var context = TestContext.of(home, System.err);
+        try (Server server = Server.start(context, 0)) {
             page = Jsoup.parse(new ApiClient(server.address()).get("/welcome").body());
         }
     }
