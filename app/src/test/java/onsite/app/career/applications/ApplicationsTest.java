@@ -11,11 +11,12 @@ import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import onsite.app.ApiClient;
 import onsite.app.RecordedCandidate.MovedClock;
 import onsite.app.RecordedPractice;
 import onsite.app.Server;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -52,6 +53,14 @@ class ApplicationsTest {
         return api.get(path).body();
     }
 
+    private Document page(String path) throws Exception {
+        return Jsoup.parse(body(path));
+    }
+
+    private static String value(Document page, String field) {
+        return page.expectFirst("[name=" + field + "]").val();
+    }
+
     private HttpResponse<String> send(String path, Map<String, String> fields) throws Exception {
         HttpResponse<String> response = api.form(path, fields);
         assertThat(response.statusCode()).as(path).isEqualTo(303);
@@ -77,14 +86,10 @@ class ApplicationsTest {
 
     /// The companies in a column.
     private List<String> column(String stage) throws Exception {
-        String column = body("/applications")
-                .replaceFirst("(?s).*<h3 id=\"stage-" + stage + "\">", "")
-                .replaceFirst("(?s)</section>.*", "");
-        return Pattern.compile("<b>(.*?)</b>")
-                .matcher(column)
-                .results()
-                .map(match -> match.group(1))
-                .toList();
+        return page("/applications")
+                .expectFirst("section:has(> #stage-" + stage + ")")
+                .select("li b")
+                .eachText();
     }
 
     @Test
@@ -96,10 +101,9 @@ class ApplicationsTest {
 
         String changed = stripe.replace("/applications/", "/applications?changed=");
         assertThat(body(changed)).contains("Stripe: Phone screen");
-        var at = Pattern.compile("name=\"at\" value=\"(\\d+)\"").matcher(body(changed));
-        assertThat(at.find()).isTrue();
-        send(stripe + "/undo", Map.of("at", at.group(1)));
-        send(stripe + "/undo", Map.of("at", at.group(1))); // a second click changes nothing
+        String at = value(page(changed), "at");
+        send(stripe + "/undo", Map.of("at", at));
+        send(stripe + "/undo", Map.of("at", at)); // a second click changes nothing
 
         assertThat(column("screen")).isEmpty();
         assertThat(column("applied")).containsExactly("Stripe");
@@ -112,8 +116,9 @@ class ApplicationsTest {
         send("/applications", Map.of("company", "Stripe", "on", in(-6).toString()));
         send("/applications", Map.of("company", "Meta", "on", in(-40).toString()));
 
-        assertThat(body("/applications"))
-                .contains("Check in with Stripe tomorrow", "No news since", "<dd>None of 1</dd>");
+        Document board = page("/applications");
+        assertThat(board.text()).contains("Check in with Stripe tomorrow", "No news since");
+        assertThat(board.select(".pairs dd").eachText()).contains("None of 1");
         var tomorrow = Map.of("company", "Google", "on", in(1).toString());
         assertThat(api.form("/applications", tomorrow).statusCode()).isEqualTo(422);
         assertThat(column("applied")).containsExactly("Stripe", "Meta");
@@ -128,9 +133,8 @@ class ApplicationsTest {
         move(stripe, "screen");
         send(stripe + "/since", Map.of("on", in(-5).toString()));
 
-        assertThat(body(stripe))
-                .containsPattern("name=\"on\"[^>]* value=\"2026-11-04\"")
-                .doesNotContain("November 6", "November 9");
+        assertThat(value(page(stripe), "on")).isEqualTo("2026-11-04");
+        assertThat(body(stripe)).doesNotContain("November 6", "November 9");
         assertThat(api.form(stripe + "/since", Map.of("on", "soon")).statusCode())
                 .isEqualTo(422);
     }
@@ -140,12 +144,11 @@ class ApplicationsTest {
         var response = api.form("/applications", Map.of("company", " ", "role", "SRE", "on", "2026-11-12"));
 
         assertThat(response.statusCode()).isEqualTo(422);
-        assertThat(response.body())
-                .contains(
-                        "id=\"company-about\" class=\"complaint\">Enter the name of the company.",
-                        "id=\"on-about\" class=\"complaint\">Thursday, November 12 is in the future.",
-                        "value=\"SRE\"",
-                        "value=\"2026-11-12\"");
+        Document form = Jsoup.parse(response.body());
+        assertThat(form.select("#company-about.complaint").text()).startsWith("Enter the name of the company.");
+        assertThat(form.select("#on-about.complaint").text()).startsWith("Thursday, November 12 is in the future.");
+        assertThat(value(form, "role")).isEqualTo("SRE");
+        assertThat(value(form, "on")).isEqualTo("2026-11-12");
         assertThat(body("/applications")).contains("No applications yet");
     }
 
@@ -160,20 +163,20 @@ class ApplicationsTest {
             var response = api.form(field.getKey(), Map.of(field.getValue(), tooLong));
 
             assertThat(response.statusCode()).isEqualTo(422);
-            assertThat(response.body())
-                    .contains(
-                            "id=\"" + field.getValue() + "-about\" class=\"complaint\"",
-                            "autofocus value=\"" + tooLong + "\"");
+            Document form = Jsoup.parse(response.body());
+            assertThat(form.select("#" + field.getValue() + "-about.complaint")).isNotEmpty();
+            assertThat(form.select("input[autofocus]").eachAttr("value")).contains(tooLong);
         }
     }
 
     @Test
     void aFoldOpensForAMistakeInsideIt() throws Exception {
         String stripe = apply("Stripe");
-        String open = "<details[^>]* open>\\s*<summary><h2[^>]*>Company and contact";
+        String open = "details[open] > summary:contains(Company and contact)";
 
-        assertThat(body(stripe)).doesNotContainPattern(open);
-        assertThat(api.form(stripe, Map.of("company", "")).body()).containsPattern(open);
+        assertThat(page(stripe).select(open)).isEmpty();
+        var refused = api.form(stripe, Map.of("company", ""));
+        assertThat(Jsoup.parse(refused.body()).select(open)).isNotEmpty();
     }
 
     @Test
@@ -182,13 +185,13 @@ class ApplicationsTest {
         move(meta, "onsite");
         date(meta, "Meta", "interview", 1);
         date(apply("Stripe"), "Stripe", "decision", 0);
-        assertThat(body("/day"))
-                .contains("Meta onsite", "Tue, Nov 10")
-                .containsPattern("id=\"day-before\" open")
-                .doesNotContain("Stripe");
+        assertThat(body("/day")).contains("Meta onsite", "Tue, Nov 10").doesNotContain("Stripe");
+        assertThat(page("/day").select("details[open]").eachAttr("id")).contains("day-before");
 
         clock.pass(Duration.ofDays(1));
-        assertThat(body("/day")).contains("id=\"morning\" open").doesNotContain("id=\"day-before\" open");
+        assertThat(page("/day").select("details[open]").eachAttr("id"))
+                .contains("morning")
+                .doesNotContain("day-before");
 
         clock.pass(Duration.ofDays(1));
         assertThat(body("/day")).contains("Before your interview").doesNotContain("Meta");
@@ -250,23 +253,25 @@ class ApplicationsTest {
                 .contains(
                         "Enter the name of the company.",
                         "Enter the date, or choose",
-                        "Enter a time such as 2pm or 14:30.",
-                        "Ask about on-call</textarea>",
-                        "<option value=\"interview\" selected>");
+                        "Enter a time such as 2pm or 14:30.");
+        Document form = Jsoup.parse(response.body());
+        assertThat(value(form, "notes")).isEqualTo("Ask about on-call");
+        assertThat(form.select("[name=next] option[selected]").val()).isEqualTo("interview");
     }
 
     @Test
     void detailsChangedInAnotherTabAreNotReplacedUnseen() throws Exception {
         String acme = apply("Acme");
-        String seen = body(acme).replaceFirst("(?s).*name=\"seen\" value=\"([0-9]+)\".*", "$1");
+        String seen = value(page(acme), "seen");
         clock.setLocal("2026-11-09T12:05");
         send(acme, Map.of("company", "Acme", "contact", "Dana", "seen", seen));
 
         HttpResponse<String> refused = api.form(acme, Map.of("company", "Acme", "notes", "Ask about Go", "seen", seen));
 
         assertThat(refused.statusCode()).isEqualTo(409);
-        assertThat(refused.body()).contains("You changed this in another tab", "Ask about Go", "value=\"Dana\"");
-        assertThat(body(acme)).contains("value=\"Dana\"");
+        assertThat(refused.body()).contains("You changed this in another tab", "Ask about Go");
+        assertThat(value(Jsoup.parse(refused.body()), "contact")).isEqualTo("Dana");
+        assertThat(value(page(acme), "contact")).isEqualTo("Dana");
     }
 
     @Test
@@ -285,15 +290,17 @@ class ApplicationsTest {
         String stripe = apply("Stripe");
         assertThat(body("/today")).doesNotContain("Check in with Stripe");
         clock.pass(Duration.ofDays(9));
-        assertThat(body("/today")).contains("Check in with Stripe", "href=\"" + stripe + "\"");
-        assertThat(body("/applications")).contains("Overdue since Mon, Nov 16", "Overdue</span>");
+        assertThat(body("/today")).contains("Check in with Stripe");
+        assertThat(page("/today").select("a").eachAttr("href")).contains(stripe);
+        assertThat(body("/applications")).contains("Overdue since Mon, Nov 16");
+        assertThat(page("/applications").select("span").eachText()).contains("Overdue");
         assertThat(body("/today")).contains("Overdue since Mon, Nov 16");
 
         send(stripe + "/write/status", Map.of());
         send(stripe + "/write/status", Map.of()); // a second click changes nothing
 
         assertThat(body("/today")).doesNotContain("Check in with Stripe");
-        assertThat(body(stripe)).containsOnlyOnce("<dd>Checked in</dd>");
+        assertThat(page(stripe).select("#history + dl dd").eachText()).containsOnlyOnce("Checked in");
     }
 
     @Test
@@ -324,7 +331,7 @@ class ApplicationsTest {
         assertThat(body("/plan"))
                 .contains("Meta: 30 days until your interview", "This plan prepares you for your Meta onsite.");
         assertThat(body(meta)).contains("See your plan");
-        assertThat(body("/today")).contains("href=\"/stories\"");
+        assertThat(page("/today").select("a").eachAttr("href")).contains("/stories");
     }
 
     @Test
@@ -429,9 +436,10 @@ class ApplicationsTest {
                         "2pm"));
         move(meta, "screen");
 
-        assertThat(body("/applications"))
-                .containsSubsequence(
-                        "Tomorrow, 14:00", "Meta phone screen", "<b>Meta</b>", "Tomorrow, 14:00", "Fri, Nov 13, 09:30");
+        Document board = page("/applications");
+        assertThat(board.select("#next-step").text()).containsSubsequence("Tomorrow, 14:00", "Meta phone screen");
+        assertThat(board.select(".board li:has(b:containsOwn(Meta))").text())
+                .containsSubsequence("Tomorrow, 14:00", "Fri, Nov 13, 09:30");
         assertThat(body("/today")).containsSubsequence("Tomorrow, 14:00", "Fri, Nov 13, 09:30", "Check in with A");
         assertThat(body("/plan")).contains("Tomorrow, 14:00");
         assertThat(body("/applications.ics").lines())
@@ -439,24 +447,25 @@ class ApplicationsTest {
                 .hasSize(2);
 
         date(meta, "Meta", "interview", 0);
-        assertThat(body("/today")).contains("id=\"next\">Meta phone screen<");
+        assertThat(page("/today").select("#next").text()).isEqualTo("Meta phone screen");
     }
 
     @Test
     void unclearDatesAreAskedAboutAndNothingElseIsLost() throws Exception {
         var added = api.form("/applications", Map.of("company", "Acme", "role", "SRE", "on", "120326"));
         assertThat(added.statusCode()).isEqualTo(422);
-        assertThat(added.body()).contains("value=\"Acme\"", "value=\"SRE\"", "value=\"120326\"");
+        assertThat(Jsoup.parse(added.body()).select(".adding input").eachAttr("value"))
+                .contains("Acme", "SRE", "120326");
 
         String acme = apply("Acme");
-        assertThat(api.form(acme, Map.of("company", "Acme", "next", "interview", "date", "Nov 6"))
-                        .body())
-                .contains("name=\"date-means\"", "value=\"2026-11-06\"");
+        var asked = api.form(acme, Map.of("company", "Acme", "next", "interview", "date", "Nov 6"));
+        assertThat(Jsoup.parse(asked.body()).select("[name=date-means]").eachAttr("value"))
+                .contains("2026-11-06");
         assertThat(api.form(acme, Map.of("company", "Acme", "what", "Call Dana"))
                         .body())
                 .contains("Choose what happens", "Call Dana");
         send(acme, Map.of("company", "Acme", "notes", "Très long. ".repeat(8_000) + "The end"));
-        assertThat(body(acme)).contains("The end</textarea>");
+        assertThat(value(page(acme), "notes")).endsWith("The end");
     }
 
     @Test
@@ -466,7 +475,8 @@ class ApplicationsTest {
         clock.pass(Duration.ofDays(8));
 
         assertThat(body("/today")).contains("Check in with Google (SRE)", "Check in with Google (Backend)");
-        assertThat(body("/applications")).contains("<b>Google</b><span>SRE</span>");
+        assertThat(page("/applications").select(".board b:containsOwn(Google) + span").eachText())
+                .contains("SRE");
         assertThat(api.form("/applications", Map.of("company", "X", "link", "javascript:alert(1)"))
                         .statusCode())
                 .isEqualTo(422);
@@ -490,7 +500,7 @@ class ApplicationsTest {
         String table = "Company,Status\nAcme,Wishlist\n";
         String preview = api.form("/applications/import", Map.of("table", table, "preview", "1"))
                 .body();
-        String seen = preview.replaceFirst("(?s).*name=\"add\" value=\"(\\w+)\".*", "$1");
+        String seen = value(Jsoup.parse(preview), "add");
 
         assertThat(api.form("/applications/import", Map.of("table", table + "Meta,Offer", "add", seen))
                         .body())

@@ -23,6 +23,8 @@ import onsite.app.platform.store.JournalEntryKind;
 import onsite.app.platform.store.SessionEventLog;
 import onsite.app.platform.store.Store;
 import onsite.app.platform.store.SubmissionId;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -60,6 +62,14 @@ class NegotiationPagesTest {
         return response.headers().firstValue("Location").orElseThrow().replaceFirst("#.*", "");
     }
 
+    private static Document page(String path) throws Exception {
+        return Jsoup.parse(api.get(path).body());
+    }
+
+    private static String value(Document page, String field) {
+        return page.select("[name=" + field + "]").val();
+    }
+
     private void say(String address, int seq, String kind, String amount) throws Exception {
         Map<String, String> fields = Map.of("seq", String.valueOf(seq), "say", kind, "amount-" + kind, amount);
         assertThat(api.form(address, fields).statusCode()).isEqualTo(303);
@@ -78,10 +88,10 @@ class NegotiationPagesTest {
         assertThat(talk(api.get(address).body())).isEqualTo(talk(before));
         assertThat(api.get("/negotiation").body()).contains("Maya is waiting to hear from you.");
         say(address, 2, "sign", "");
-        assertThat(api.get(address).body())
-                .contains("You got $", "on the table.", "What each move got you", "Replay from here")
-                .containsPattern("v-ac\">Gained \\$[1-9]")
-                .containsPattern("v-wa\">Missed \\$[1-9]");
+        Document debrief = page(address);
+        assertThat(debrief.text()).contains("You got $", "on the table.", "What each move got you", "Replay from here");
+        assertThat(debrief.select("#moves .v-ac").text()).containsPattern("Gained \\$[1-9]");
+        assertThat(debrief.select("#moves .v-wa").text()).containsPattern("Missed \\$[1-9]");
         assertThat(api.get("/negotiation").body()).contains("Your negotiations", "+$");
     }
 
@@ -101,7 +111,7 @@ class NegotiationPagesTest {
 
         String after = api.get(address).body();
         assertThat(after).contains("You guessed all of it.", "Your weakest moment");
-        assertThat(content(after).replace("You guessed all of it.", "")).isEqualTo(content(before));
+        assertThat(content(after.replace("You guessed all of it.", ""))).isEqualTo(content(before));
         assertThat(address(api.get(asking))).isEqualTo(address);
     }
 
@@ -113,16 +123,16 @@ class NegotiationPagesTest {
                 .isEqualTo(address);
 
         assertThat(api.get(address).body())
-                .contains("You took the first offer.", "You got none of the possible raise", "That cost you $")
-                .doesNotContain("class=\"earned\"");
+                .contains("You took the first offer.", "You got none of the possible raise", "That cost you $");
+        assertThat(page(address).select(".earned")).isEmpty();
     }
 
     private static String content(String page) {
-        return page.substring(page.indexOf("<main"), page.indexOf("</main>"));
+        return Jsoup.parse(page).expectFirst("main").html();
     }
 
     private static String talk(String page) {
-        return page.substring(page.indexOf("role=\"log\""), page.indexOf("What do you say?"));
+        return Jsoup.parse(page).expectFirst(".call").html();
     }
 
     @Test
@@ -143,19 +153,21 @@ class NegotiationPagesTest {
         HttpResponse<String> response = api.form(address, Map.of("seq", "1", "say", "base", "amount-base", "90K"));
 
         assertThat(response.statusCode()).isEqualTo(422);
-        assertThat(response.body())
-                .contains("You already have $180K. Enter more than that.", "value=\"90K\"")
-                .containsPattern("(?s)name=\"amount-base\"((?!</p>).)*id=\"complaint\"");
+        Document call = Jsoup.parse(response.body());
+        assertThat(value(call, "amount-base")).isEqualTo("90K");
+        assertThat(call.select("p:has([name=amount-base]) #complaint").text())
+                .contains("You already have $180K. Enter more than that.");
     }
 
     @Test
     void anOwnOfferStartsFromALinkAndKeepsWhatWasTyped() throws Exception {
-        assertThat(api.get("/negotiation?company=Acme&base=170000").body())
-                .contains("value=\"Acme\"", "value=\"170000\"");
+        Document linked = page("/negotiation?company=Acme&base=170000");
+        assertThat(linked.select("#own input").eachAttr("value")).contains("Acme", "170000");
 
         HttpResponse<String> refused = api.form("/negotiation", Map.of("company", "Acme", "base", "a lot"));
         assertThat(refused.statusCode()).isEqualTo(422);
-        assertThat(refused.body()).contains("Enter one such as 185,000 or 185K", "value=\"a lot\"");
+        assertThat(refused.body()).contains("Enter one such as 185,000 or 185K");
+        assertThat(value(Jsoup.parse(refused.body()), "base")).isEqualTo("a lot");
 
         String address = address(api.form("/negotiation", Map.of("company", "Acme", "base", "170K")));
         assertThat(api.get(address).body()).contains("Acme offer", "a $170K base.");
@@ -255,32 +267,35 @@ class NegotiationPagesTest {
         assertThat(api.get(offer + "&current=150k").body())
                 .contains("this won’t help you")
                 .doesNotContain("I make now");
-        assertThat(api.get("/counter-offer?write=yes&company=Acme&base=165K&want-base=480K")
-                        .body())
-                .contains("$480K is far above their $165K", "value=\"$189,750\"")
-                .doesNotContain("Base salary: ");
+        Document tooHigh = page("/counter-offer?write=yes&company=Acme&base=165K&want-base=480K");
+        assertThat(tooHigh.text()).contains("$480K is far above their $165K").doesNotContain("Base salary: ");
+        assertThat(tooHigh.select("[name=want-base-means]").eachAttr("value")).contains("$189,750");
     }
 
     @Test
     void editsToTheLetterSurviveEveryUpdate() throws Exception {
         Map<String, String> fields =
                 new HashMap<>(Map.of("company", "Acme", "base", "100K", "want-base", "110K", "write", "yes"));
-        String draft = api.form("/counter-offer", fields)
-                .body()
-                .replaceFirst("(?s).*?<textarea id=\"text\"[^>]*>(.*?)</textarea>.*", "$1");
+        String draft = email(fields);
         String edited = draft.replace("Thank you for the offer!", "Thanks for lunch on Friday!")
                 .replace("\n", "\r\n");
         fields.putAll(Map.of("draft", draft, "text", edited, "from", "Alex", "want-base", "112K"));
 
-        assertThat(api.form("/counter-offer", fields).body())
-                .containsPattern(
-                        "(?s)<textarea id=\"text\".*Thanks for lunch.*Base salary: \\$112K.*Best,\nAlex</textarea>");
+        assertThat(email(fields))
+                .containsSubsequence("Thanks for lunch", "Base salary: $112K")
+                .endsWith("Best,\nAlex");
         fields.put("text", edited.replace("Base salary: $110K", "Base salary: $111K"));
         assertThat(api.form("/counter-offer", fields).body())
                 .containsPattern("(?s)Thanks for lunch.*\\$111K.*The new draft.*\\$112K");
         fields.put("want-base", "more");
         assertThat(api.form("/counter-offer", fields).body())
                 .contains("Thanks for lunch", "The email hasn’t changed yet");
+    }
+
+    private static String email(Map<String, String> fields) throws Exception {
+        return Jsoup.parse(api.form("/counter-offer", fields).body())
+                .expectFirst("textarea#text")
+                .wholeText();
     }
 
     @Test
@@ -331,11 +346,10 @@ class NegotiationPagesTest {
         say(stored, 1, "rival", "");
         say(fresh, 1, "rival", "");
 
-        assertThat(api.get(stored).body())
-                .contains("with a 10% bonus")
-                .containsPattern("name=\"amount-base\" value=\"\\$2");
+        assertThat(api.get(stored).body()).contains("with a 10% bonus");
+        assertThat(value(page(stored), "amount-base")).startsWith("$2");
         assertThat(api.get(fresh).body())
-                .contains("with a $20K bonus", "That would be more than the number you cited.")
-                .doesNotContainPattern("name=\"amount-base\" value=\"\\$");
+                .contains("with a $20K bonus", "That would be more than the number you cited.");
+        assertThat(value(page(fresh), "amount-base")).doesNotStartWith("$");
     }
 }

@@ -9,8 +9,8 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import onsite.app.ApiClient;
+import onsite.app.Patterns;
 import onsite.app.Ran;
 import onsite.app.RecordedCandidate.MovedClock;
 import onsite.app.RecordedPractice;
@@ -18,6 +18,9 @@ import onsite.app.RecordedVersion;
 import onsite.app.Server;
 import onsite.app.platform.store.JournalEntryKind;
 import onsite.app.platform.store.Store;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Document;
+import org.jsoup.nodes.Element;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -27,8 +30,6 @@ import org.junit.jupiter.api.io.TempDir;
 /// The pages about offers and pay.
 @Tag("slow")
 class OffersTest {
-    private static final Pattern OFFER = Pattern.compile("/offers/([0-9a-z]{26})/remove");
-
     @TempDir
     private Path home;
 
@@ -50,12 +51,19 @@ class OffersTest {
 
     private String add(Map<String, String> fields) throws Exception {
         assertThat(api.form("/offers", fields).statusCode()).isEqualTo(303);
-        String page = api.get("/offers").body();
-        return OFFER.matcher(page)
-                .results()
-                .map(found -> found.group(1))
-                .reduce((_, last) -> last)
-                .orElseThrow();
+        String remove = page("/offers")
+                .select("button[formaction$=/remove]")
+                .eachAttr("formaction")
+                .getLast();
+        return Patterns.find("/offers/([0-9a-z]{26})/remove", remove);
+    }
+
+    private Document page(String path) throws Exception {
+        return Jsoup.parse(api.get(path).body());
+    }
+
+    private static String value(Document page, String field) {
+        return page.expectFirst("[name=" + field + "]").val();
     }
 
     @Test
@@ -72,12 +80,14 @@ class OffersTest {
     void barsCompareAveragesOnlyWithinOneCurrency() throws Exception {
         add(Map.of("company", "Half", "base", "100K"));
         add(Map.of("company", "Best", "base", "200K"));
-        assertThat(api.get("/offers").body())
-                .containsPattern(
-                        "(?s)Best</dt>\\s*<dd><progress[^>]* value=\"100\".*Half</dt>\\s*<dd><progress[^>]* value=\"50\"");
+        Document bars = page("/offers");
+        assertThat(bars.select("#averages dt").eachText()).containsExactly("Best", "Half");
+        assertThat(bars.select("#averages progress").eachAttr("value")).containsExactly("100", "50");
 
         add(Map.of("company", "Abroad", "base", "9M", "currency", "JPY"));
-        assertThat(api.get("/offers").body()).contains("<dt>Abroad</dt>").doesNotContain("<progress");
+        Document mixed = page("/offers");
+        assertThat(mixed.select("#averages dt").eachText()).contains("Abroad");
+        assertThat(mixed.select("progress")).isEmpty();
     }
 
     @Test
@@ -87,32 +97,30 @@ class OffersTest {
         add(Map.of("company", "Middle", "base", "150K"));
 
         assertThat(api.get("/offers").body()).contains("Ask Middle for both of these", "+$50K");
-        assertThat(api.get("/offers?ask=" + least).body())
-                .contains(
-                        "Ask Least for both of these",
-                        "+$100K",
-                        "/negotiation?base=100000&amp;bonus=0&amp;company=Least");
+        Document asking = page("/offers?ask=" + least);
+        assertThat(asking.text()).contains("Ask Least for both of these", "+$100K");
+        assertThat(practice(asking)).startsWith("/negotiation?base=100000&bonus=0&company=Least");
     }
 
     @Test
     void aSingleOfferLeadsToPracticeWithItsNumbers() throws Exception {
         String id = add(Map.of("company", "Acme", "base", "100K"));
 
-        assertThat(api.get("/offers").body())
-                .contains("Ask Acme for more", "/negotiation?base=100000&amp;bonus=0&amp;company=Acme")
-                .doesNotContain("rival");
+        assertThat(api.get("/offers").body()).contains("Ask Acme for more").doesNotContain("rival");
+        assertThat(practice(page("/offers"))).startsWith("/negotiation?base=100000&bonus=0&company=Acme");
         assertThat(api.get("/offers/" + id).body()).contains("Year 4: $100K");
     }
 
     @Test
     void aFoldOpensForAMistakeInsideIt() throws Exception {
-        String open = "<details[^>]* open>\\s*<summary><h2[^>]*>Shares, refreshers";
-        assertThat(api.get("/offers/new").body()).doesNotContainPattern(open);
+        String open = "details[open] > summary:contains(Shares, refreshers)";
+        assertThat(page("/offers/new").select(open)).isEmpty();
 
-        assertThat(api.form("/offers", Map.of("company", "Acme", "base", "100K", "benefits", "some"))
-                        .body())
-                .containsPattern(open)
-                .contains("id=\"benefits-about\" class=\"complaint\"");
+        var refused = api.form("/offers", Map.of("company", "Acme", "base", "100K", "benefits", "some"));
+
+        Document form = Jsoup.parse(refused.body());
+        assertThat(form.select(open)).isNotEmpty();
+        assertThat(form.select("#benefits-about.complaint")).isNotEmpty();
     }
 
     @Test
@@ -137,11 +145,11 @@ class OffersTest {
                         "schedule", "50/40"));
 
         assertThat(response.statusCode()).isEqualTo(422);
-        assertThat(response.body())
-                .contains(
-                        "value=\"Acme &lt;Labs>\"",
-                        "value=\"50/40\"",
-                        "<p id=\"schedule-about\" class=\"complaint\">The schedule adds up to 90%");
+        assertThat(response.body()).contains("Acme &lt;Labs>");
+        Document form = Jsoup.parse(response.body());
+        assertThat(value(form, "company")).isEqualTo("Acme <Labs>");
+        assertThat(value(form, "schedule")).isEqualTo("50/40");
+        assertThat(form.select("#schedule-about.complaint").text()).startsWith("The schedule adds up to 90%");
         assertThat(api.get("/offers").body()).contains("No offers yet");
     }
 
@@ -155,7 +163,7 @@ class OffersTest {
     @Test
     void anOfferChangedInAnotherTabIsNotReplacedUnseen() throws Exception {
         String id = add(Map.of("company", "Acme", "base", "100K"));
-        String seen = api.get("/offers/" + id).body().replaceFirst("(?s).*name=\"seen\" value=\"([0-9]+)\".*", "$1");
+        String seen = value(page("/offers/" + id), "seen");
         clock.set("2026-11-09T12:05:00Z");
         Map<String, String> raise = Map.of("company", "Acme", "base", "120K", "seen", seen);
         assertThat(api.form("/offers/" + id, raise).statusCode()).isEqualTo(303);
@@ -164,7 +172,8 @@ class OffersTest {
         HttpResponse<String> refused = api.form("/offers/" + id, old);
 
         assertThat(refused.statusCode()).isEqualTo(409);
-        assertThat(refused.body()).contains("You changed this in another tab", "value=\"L5\"");
+        assertThat(refused.body()).contains("You changed this in another tab");
+        assertThat(value(Jsoup.parse(refused.body()), "level")).isEqualTo("L5");
         assertThat(api.get("/offers").body()).contains("$120K");
     }
 
@@ -178,13 +187,9 @@ class OffersTest {
                 "sign-on-2", "20K",
                 "stock", "100K",
                 "schedule", "5/15/40/40"));
-        String letter = api.get("/offers")
-                .body()
-                .replaceFirst("(?s).*href=\"(/counter-offer\\?[^\"]+)\".*", "$1")
-                .replace("&amp;", "&");
 
         // The gap over four years is 800K - 550K, which is more than anyone could ask for.
-        assertThat(api.get(letter).body())
+        assertThat(api.get(letter()).body())
                 .contains(
                         "Base salary: $115K (you offered $100K)",
                         "Stock: $130K over four years",
@@ -237,8 +242,9 @@ class OffersTest {
     void commasInsideOfNumbersDoNotSeparateExits() throws Exception {
         add(options("5", "250,000,000 15%, 1B 5%"));
 
-        assertThat(api.get("/offers").body())
-                .contains(">$250M</th>", ">$1B</th>", "a 95% chance that your options pay nothing");
+        Document page = page("/offers");
+        assertThat(page.select("tbody th").eachText()).contains("$250M", "$1B");
+        assertThat(page.text()).contains("a 95% chance that your options pay nothing");
     }
 
     @Test
@@ -314,7 +320,7 @@ class OffersTest {
                 "/offers/weights",
                 Map.of("weight-team", "5", "weight-commute", "1", "rate-team-" + id, "5", "rate-commute-" + id, "2"));
 
-        assertThat(api.get("/offers").body()).contains("<td>4.5</td>");
+        assertThat(page("/offers").select("#fit tfoot td").eachText()).contains("4.5");
     }
 
     @Test
@@ -326,9 +332,11 @@ class OffersTest {
         api.form("/pay", Map.of("company", "Acme", "total", "250K"));
         api.form("/pay/private", Map.of("limit", "280K"));
 
-        assertThat(api.get("/pay").body()).contains("$250K", "value=\"280K\"");
+        assertThat(api.get("/pay").body()).contains("$250K");
+        assertThat(value(page("/pay"), "limit")).isEqualTo("280K");
         add(Map.of("company", "Acme", "base", "100K"));
-        assertThat(api.get("/offers").body()).contains("Below your limit of $280K.", ">Below your limit<");
+        assertThat(api.get("/offers").body()).contains("Below your limit of $280K.");
+        assertThat(page("/offers").select("#averages .complaint").text()).isEqualTo("Below your limit");
     }
 
     private String offers() throws Exception {
@@ -342,7 +350,7 @@ class OffersTest {
         add(Map.of("company", "Signed", "base", "100000", "bonus", "$20,000"));
         add(Map.of("company", "Short", "base", "110000", "bonus", "20k"));
 
-        assertThat(offers()).contains("<strong>€85K<", "<strong>£120K<", "<strong>$120K<", "<strong>$130K<");
+        assertThat(page("/offers").select(".average strong").eachText()).contains("€85K", "£120K", "$120K", "$130K");
     }
 
     @Test
@@ -353,20 +361,19 @@ class OffersTest {
         HttpResponse<String> asked = api.form("/offers", fields);
 
         assertThat(asked.statusCode()).isEqualTo(422);
-        assertThat(asked.body())
-                .contains(
-                        "Does 100.000 mean 100,000 or 100?",
-                        "name=\"options-means\" value=\"100,000\"",
-                        "name=\"exits-means\" value=\"500M 10%, 1,5B 0.5%\"",
-                        "value=\"120M\"");
+        Document form = Jsoup.parse(asked.body());
+        assertThat(form.text()).contains("Does 100.000 mean 100,000 or 100?");
+        assertThat(form.select("[name=options-means]").eachAttr("value")).contains("100,000");
+        assertThat(form.select("[name=exits-means]").eachAttr("value")).contains("500M 10%, 1,5B 0.5%");
+        assertThat(value(form, "preferences")).isEqualTo("120M");
         fields.putAll(Map.of("options-asked", "100.000", "options-means", "100,000"));
         // The answer doesn't count if the text was edited as well.
         fields.putAll(
                 Map.of("exits", "500M 10%, 1,5B 1%", "exits-asked", "500M 10%, 1,5B 0.5", "exits-means", "9B 1%"));
         add(fields);
-        assertThat(offers())
-                .containsPattern("\\$500M</th><td[^>]*>\\$75K</td><td[^>]*>\\$150K</td><td[^>]*>\\$300K<")
-                .contains(">$1.5B</th>");
+        Document saved = page("/offers");
+        assertThat(saved.select("tbody th").eachText()).contains("$500M", "$1.5B");
+        assertThat(saved.select("th:containsOwn($500M) ~ td").eachText()).startsWith("$75K", "$150K", "$300K");
     }
 
     @Test
@@ -417,11 +424,13 @@ class OffersTest {
                 .isEqualTo(303);
     }
 
+    private static String practice(Document page) {
+        return page.expectFirst("a[href^=/negotiation?]").attr("href");
+    }
+
     /// Starts the practice call that the Offers page links to.
     private String call() throws Exception {
-        String query = offers().replaceFirst("(?s).*href=\"/negotiation\\?([^\"]+)\".*", "$1")
-                .replace("&amp;", "&");
-        String address = api.form("/negotiation?" + query, Map.of())
+        String address = api.form(practice(page("/offers")), Map.of())
                 .headers()
                 .firstValue("Location")
                 .orElseThrow();
@@ -440,7 +449,7 @@ class OffersTest {
                         "If Stripe doesn't, Amazon pays more: $362.5K a year, against $292.3K at Stripe.",
                         "Does Stripe renew its stock grant?")
                 .doesNotContain("Practice asking", "less than", "To match");
-        assertThat(offers()).doesNotContain("<progress");
+        assertThat(page("/offers").select("progress")).isEmpty();
         assertThat(api.form("/offers/" + stripe + "/renews", Map.of()).statusCode())
                 .isEqualTo(422);
 
@@ -449,7 +458,9 @@ class OffersTest {
         assertThat(offers())
                 .contains("Stripe pays more.", "$404.8K", "Ask Amazon")
                 .doesNotContain("Does Stripe renew");
-        assertThat(api.get("/offers/" + stripe).body()).contains("value=\"true\" selected>Yes, at the same value");
+        Element renews = page("/offers/" + stripe).expectFirst("[name=renews] option[selected]");
+        assertThat(renews.val()).isEqualTo("true");
+        assertThat(renews.text()).isEqualTo("Yes, at the same value");
         assertThat(api.get("/offers/" + stripe + "/file").body()).contains("renews: true");
         assertThat(call()).contains("a $120K sign-on bonus, and a $90K sign-on bonus in year two", "$362.5K");
     }
@@ -505,12 +516,11 @@ class OffersTest {
     }
 
     private String letter() throws Exception {
-        return letter(offers());
+        return letter(page("/offers"));
     }
 
-    private static String letter(String page) {
-        return page.replaceFirst("(?s).*href=\"(/counter-offer\\?[^\"]+)\".*", "$1")
-                .replace("&amp;", "&");
+    private static String letter(Document page) {
+        return page.expectFirst("a[href^=/counter-offer?]").attr("href");
     }
 
     @Test
@@ -518,7 +528,7 @@ class OffersTest {
         add(Map.of("company", "Best", "base", "280K", "stock", "800K"));
         add(Map.of("company", "Fernhill", "base", "165K"));
 
-        assertThat(api.get(letter(api.get("/offers?price=130").body())).body())
+        assertThat(api.get(letter(page("/offers?price=130"))).body())
                 .contains("Base salary: $189K (you offered $165K)", "averages $480K");
     }
 
@@ -534,13 +544,15 @@ class OffersTest {
         HttpResponse<String> asked =
                 api.form("/offers/rates", Map.of("fx-USD", "0,9", "fx-INR", "0.01", "fx-INR-on", "11/03/2026"));
         assertThat(asked.statusCode()).isEqualTo(422);
-        assertThat(asked.body()).contains("value=\"0,9\"", "March 11, 2026", "November 3, 2026");
+        assertThat(value(Jsoup.parse(asked.body()), "fx-USD")).isEqualTo("0,9");
+        assertThat(asked.body()).contains("March 11, 2026", "November 3, 2026");
         api.form("/offers/rates", Map.of("fx-USD", "0,9", "fx-INR", "0.01", "fx-INR-on", "Nov 3"));
 
         assertThat(offers())
                 .contains("Berlin pays more.", "1 INR = 0.01 EUR on Nov 3, 2026; 1 USD = 0.9 EUR on Nov 9, 2026")
-                .containsOnlyOnce("Below your limit of $350K.")
-                .containsPattern("Pune<br><small[^>]*>Below your limit");
+                .containsOnlyOnce("Below your limit of $350K.");
+        assertThat(page("/offers").select("#averages dt:contains(Pune) .complaint").text())
+                .isEqualTo("Below your limit");
     }
 
     @Test
@@ -550,10 +562,12 @@ class OffersTest {
         HttpResponse<String> asked = api.form("/pay/private", typed);
 
         assertThat(asked.statusCode()).isEqualTo(422);
-        assertThat(asked.body()).contains("Is 99,5k in EUR", "value=\"99,5k EUR\"");
+        assertThat(asked.body()).contains("Is 99,5k in EUR");
+        assertThat(Jsoup.parse(asked.body()).select("[name=limit-means]").eachAttr("value"))
+                .contains("99,5k EUR");
         typed.putAll(Map.of("limit-asked", "99,5k", "limit-means", "99,5k EUR"));
         api.form("/pay/private", typed);
-        assertThat(api.get("/pay").body()).contains("value=\"99,5k EUR\"");
+        assertThat(value(page("/pay"), "limit")).isEqualTo("99,5k EUR");
     }
 
     @Test
@@ -564,8 +578,11 @@ class OffersTest {
         HttpResponse<String> both = api.form("/pay/private", Map.of("goal", "350K", "limit", "250K", "limit-was", ""));
 
         assertThat(both.statusCode()).isEqualTo(409);
-        assertThat(both.body()).contains("You changed this to 280K in another tab", "value=\"250K\"");
-        assertThat(api.get("/pay").body()).contains("value=\"280K\"", "value=\"350K\"");
+        assertThat(both.body()).contains("You changed this to 280K in another tab");
+        assertThat(value(Jsoup.parse(both.body()), "limit")).isEqualTo("250K");
+        Document saved = page("/pay");
+        assertThat(value(saved, "limit")).isEqualTo("280K");
+        assertThat(value(saved, "goal")).isEqualTo("350K");
     }
 
     @Test
@@ -589,18 +606,21 @@ class OffersTest {
                         "Old pays $100.6K a year.",
                         "Below your limit of $120K.",
                         "Check your Old offer. Does 100.000 mean 100,000?");
-        assertThat(api.get("/offers/" + "0".repeat(26)).body()).contains("name=\"base-means\"", "name=\"bonus-means\"");
+        assertThat(page("/offers/" + "0".repeat(26)).select("input").eachAttr("name"))
+                .contains("base-means", "bonus-means");
     }
 
     @Test
     void aSmallGapCanBeClosedInAnyOneWayAndALargeOneOnlyInPart() throws Exception {
         add(Map.of("company", "Best", "base", "205K"));
         add(Map.of("company", "Close", "base", "200K"));
-        assertThat(offers()).contains("To match Best", "Ask Close for any one of these", "<b>+$5K</b>", "<b>+$20K</b>");
+        assertThat(offers()).contains("To match Best", "Ask Close for any one of these");
+        assertThat(page("/offers").select(".amounts b").eachText()).contains("+$5K", "+$20K");
 
         add(Map.of("company", "Far", "base", "480K"));
-        assertThat(offers())
-                .contains("To get closer to Far", "<b>+$30K</b>", "<b>+$41K</b>")
-                .doesNotContain("<b>+$275K");
+        assertThat(offers()).contains("To get closer to Far");
+        assertThat(page("/offers").select(".amounts b").eachText())
+                .contains("+$30K", "+$41K")
+                .doesNotContain("+$275K");
     }
 }

@@ -11,8 +11,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import onsite.app.ApiClient;
 import onsite.app.PastedReadings;
@@ -32,6 +30,8 @@ import onsite.exercise.Slug;
 import onsite.localmodels.speech.SpeechTranscript;
 import onsite.localmodels.speech.TimeRange;
 import onsite.localmodels.speech.Utterance;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -44,7 +44,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @Timeout(120)
 class StoriesTest {
-    private static final Pattern NEW = Pattern.compile("action=\"(/stories/[0-9a-z]{26})\"");
     private static final Map<String, String> STALE_PRICES = Map.of(
             "title", "Stale prices",
             "situation", "Carts showed yesterday's prices.",
@@ -81,12 +80,24 @@ class StoriesTest {
         }
     }
 
+    private static Document page(String path) throws Exception {
+        return Jsoup.parse(api.get(path).body());
+    }
+
+    /// The address that saves a new story.
+    private static String newStory() throws Exception {
+        return page("/stories/new").expectFirst("#story-form").attr("action");
+    }
+
+    private static List<String> checkedTopics(Document form) {
+        return form.select("[name=answers][checked]").eachAttr("value");
+    }
+
     private String write(Map<String, String> fields) throws Exception {
-        Matcher form = NEW.matcher(api.get("/stories/new").body());
-        assertThat(form.find()).isTrue();
-        HttpResponse<String> saved = api.form(form.group(1), fields);
+        String address = newStory();
+        HttpResponse<String> saved = api.form(address, fields);
         assertThat(saved.statusCode()).as(saved.body()).isEqualTo(303);
-        return form.group(1).replace("/stories/", "");
+        return address.replace("/stories/", "");
     }
 
     private static Map<String, String> with(String field, String value) {
@@ -104,22 +115,19 @@ class StoriesTest {
                         "What a good story sounds like",
                         "Amazon’s principles",
                         "Think Big",
-                        "What you need stories for")
-                .doesNotContain("class=\"fix\"");
+                        "What you need stories for");
+        assertThat(page("/stories").select(".fix")).isEmpty();
     }
 
     @Test
     void aStoryShowsWhatToFixAndFillsItsGap() throws Exception {
         String id = write(STALE_PRICES);
 
-        assertThat(api.get("/stories?open=" + id).body())
-                .contains(
-                        "Stale prices",
-                        "24 gaps left",
-                        "1 unread, 15 gaps<",
-                        "<mark>We</mark> gave every price",
-                        "Can you add a number",
-                        "3 things to fix");
+        Document page = page("/stories?open=" + id);
+        assertThat(page.text()).contains("Stale prices", "24 gaps left", "Can you add a number", "3 things to fix");
+        assertThat(page.select("summary .much").eachText()).contains("1 unread, 15 gaps");
+        assertThat(page.select(".asks:contains(We gave every price) mark").eachText())
+                .containsExactly("We", "We");
     }
 
     private static String bank() throws Exception {
@@ -190,7 +198,9 @@ class StoriesTest {
             assertThat(api.get("/transcripts/" + subject + "/summary").body()).contains("/read/" + key);
 
             new PastedReadings(api).read(key, ScriptedReader.CONVINCED);
-            assertThat(api.get("/transcripts/" + subject).body()).contains("Strong yes", "<mark>Zanzibar");
+            Document transcript = page("/transcripts/" + subject);
+            assertThat(transcript.text()).contains("Strong yes");
+            assertThat(transcript.select("mark").eachText()).anyMatch(quote -> quote.startsWith("Zanzibar"));
 
             api.form("/transcripts/" + subject + "/delete", Map.of());
             assertThat(api.get("/export.json").body()).doesNotContain("Zanzibar");
@@ -209,10 +219,9 @@ class StoriesTest {
         say(round, Instant.now(), "Timbuktu was a stupid project.");
         api.form(session + "/end", Map.of());
         api.form(session + "/predict", Map.of("guess", "yes"));
-        String followUps = api.get("/read/round/" + round).body();
-        Matcher version = Pattern.compile("name=\"version\" value=\"(\\w+)").matcher(followUps);
-        if (version.find()) { // for the questions that it never got to
-            api.form("/read/round/" + round + "/follow-ups", Map.of("version", version.group(1)));
+        String version = page("/read/round/" + round).select("[name=version]").val();
+        if (!version.isEmpty()) { // for the questions that it never got to
+            api.form("/read/round/" + round + "/follow-ups", Map.of("version", version));
         }
         new PastedReadings(api).read("round/" + round, ScriptedReader.flagging("contempt"));
         assertThat(api.get(session).body()).contains("Strong no", "Timbuktu");
@@ -225,25 +234,22 @@ class StoriesTest {
 
     @Test
     void aGapLeadsToAFormThatKnowsTheQuestion() throws Exception {
-        assertThat(api.get("/stories/new?question=made-a-mistake").body())
-                .contains("Tell me about a time you made a mistake")
-                .containsPattern("value=\"made-a-mistake\" checked");
-        assertThat(api.get("/stories/new?question=tenfold").body())
-                .containsPattern("value=\"think-big\" checked")
-                .contains("name=\"answers\" value=\"tenfold\"");
+        Document mistake = page("/stories/new?question=made-a-mistake");
+        assertThat(mistake.text()).contains("Tell me about a time you made a mistake");
+        assertThat(checkedTopics(mistake)).contains("made-a-mistake");
+
+        Document tenfold = page("/stories/new?question=tenfold");
+        assertThat(checkedTopics(tenfold)).contains("think-big");
+        assertThat(tenfold.select("[name=answers]").eachAttr("value")).contains("tenfold");
     }
 
     @Test
     void aMistakeInTheFormLosesNothing() throws Exception {
-        Matcher form = NEW.matcher(api.get("/stories/new").body());
-        assertThat(form.find()).isTrue();
-
-        HttpResponse<String> refused = api.form(form.group(1), with("title", " "));
+        HttpResponse<String> refused = api.form(newStory(), with("title", " "));
 
         assertThat(refused.statusCode()).isEqualTo(422);
-        assertThat(refused.body())
-                .contains("Give your story a name", "We gave every price a version.")
-                .containsPattern("value=\"ownership\" checked");
+        assertThat(refused.body()).contains("Give your story a name", "We gave every price a version.");
+        assertThat(checkedTopics(Jsoup.parse(refused.body()))).contains("ownership");
         assertThat(api.get("/stories").body()).contains("What you need stories for");
     }
 
@@ -273,7 +279,8 @@ class StoriesTest {
                 .contains("Google’s principles", "Growth and humility")
                 .doesNotContain("Think Big");
         String id = write(STALE_PRICES);
-        assertThat(api.get("/stories/" + id).body()).contains("type=\"hidden\" name=\"answers\" value=\"ownership\"");
+        assertThat(page("/stories/" + id).select("[type=hidden][name=answers]").eachAttr("value"))
+                .contains("ownership");
 
         api.form("/plan", Map.of("date", date, "hours", "2", "level", "senior"));
         assertThat(api.get("/stories").body()).contains("Amazon’s principles");
@@ -307,8 +314,9 @@ class StoriesTest {
         String question =
                 api.get("/stories/ask").headers().firstValue("Location").orElseThrow();
 
-        assertThat(api.get(question).body())
-                .contains("Tell me about", "data-seconds=\"120\"", "Stale prices", "I was on call.");
+        Document page = page(question);
+        assertThat(page.text()).contains("Tell me about", "Stale prices", "I was on call.");
+        assertThat(page.select("#rehearsal").attr("data-seconds")).isEqualTo("120");
     }
 
     @Test
@@ -333,9 +341,9 @@ class StoriesTest {
         }
         write(with("title", "A newer story"));
 
-        assertThat(api.get("/stories").body())
-                .containsPattern("id=\"story\" open>\\s*<summary><h2[^>]*>Stale prices</h2>")
-                .contains("Done once, due now");
+        Document page = page("/stories");
+        assertThat(page.select("#story[open] > summary h2").text()).isEqualTo("Stale prices");
+        assertThat(page.text()).contains("Done once, due now");
     }
 
     @Test
@@ -357,10 +365,7 @@ class StoriesTest {
     }
 
     private static String seen(String id) throws Exception {
-        Matcher seen = Pattern.compile("name=\"seen\" value=\"([0-9]+)\"")
-                .matcher(api.get("/stories/" + id).body());
-        assertThat(seen.find()).isTrue();
-        return seen.group(1);
+        return page("/stories/" + id).expectFirst("#story-form [name=seen]").val();
     }
 
     @Test

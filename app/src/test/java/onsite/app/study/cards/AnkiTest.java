@@ -37,6 +37,7 @@ import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
 import onsite.exercise.Slug;
 import org.jdbi.v3.core.Jdbi;
+import org.jsoup.Jsoup;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -107,7 +108,7 @@ class AnkiTest {
             ExportedAnkiNote note =
                     note(Kind.RECALL, new Code(code.language(), Side.ANSWER, code.source(), code.prints()));
 
-            assertThat(note.front()).doesNotContain("<pre>");
+            assertThat(Jsoup.parse(note.front()).select("pre")).isEmpty();
             assertThat(note.back()).contains("x();", "&lt;&amp;&gt;");
         }
     }

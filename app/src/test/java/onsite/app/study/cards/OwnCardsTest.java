@@ -10,7 +10,6 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import onsite.app.ApiClient;
@@ -20,6 +19,8 @@ import onsite.app.Server;
 import onsite.app.platform.store.Store;
 import onsite.app.study.anki.AnkiImport;
 import onsite.catalog.Decks;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -48,25 +49,28 @@ class OwnCardsTest {
         server.close();
     }
 
-    private String find(String page, String pattern) throws Exception {
-        return Pattern.compile(pattern)
-                .matcher(api.get(page).body())
-                .results()
-                .map(match -> match.group(1))
-                .findFirst()
-                .orElse("");
+    private Document page(String path) throws Exception {
+        return Jsoup.parse(api.get(path).body());
+    }
+
+    private String action(String path, String form) throws Exception {
+        return page(path).expectFirst(form).attr("action");
     }
 
     @Test
     void aCardIsWrittenReviewedAndNotReplacedUnseen() throws Exception {
-        String card = find("/cards", "action=\"(/cards/\\w+)\"");
-        assertThat(api.form(card, Map.of("question", "Why Raft?")).body())
-                .contains("Write the answer.", "Why Raft?</textarea>");
+        String card = action("/cards", "#card-form");
+        Document refused =
+                Jsoup.parse(api.form(card, Map.of("question", "Why Raft?")).body());
+        assertThat(refused.text()).contains("Write the answer.");
+        assertThat(refused.select("textarea[name=question]").val()).isEqualTo("Why Raft?");
         assertThat(api.form(card, Map.of("question", "Why Raft?", "answer", "It's *clear*.", "seen", ""))
                         .statusCode())
                 .isEqualTo(303);
 
-        assertThat(api.get("/review?show=1").body()).contains("Your cards", "Why Raft?", "<em>clear</em>");
+        Document review = page("/review?show=1");
+        assertThat(review.text()).contains("Your cards", "Why Raft?");
+        assertThat(review.select("#answer em").text()).isEqualTo("clear");
         assertThat(api.get("/practice/card").body()).contains("Why Raft?", "Write a card");
         assertThat(api.form(card, Map.of("question", "Why Paxos?", "answer", "Age.", "seen", ""))
                         .body())
@@ -82,7 +86,7 @@ class OwnCardsTest {
     void tenNewCardsADayAreTenEvenIfTheyComeBackThatDay() throws Exception {
         Set<String> seen = new HashSet<>();
         for (int i = 0; i < 30; i++) {
-            String card = find("/review", "name=\"card\" value=\"(.*?)\"");
+            String card = page("/review").select("[name=card]").val();
             if (!card.isEmpty()) {
                 api.form("/review", Map.of("card", card, "rating", "3", "seen", seen.add(card) ? "0" : "1"));
             }
@@ -119,7 +123,7 @@ class OwnCardsTest {
         assertThat(api.get("/cards?deck=Sorts&page=2").body())
                 .contains("Sort 149?", "Sort 50?", "Page 2 of 3")
                 .doesNotContain("Sort 150?", "Sort 49?");
-        api.form(find("/cards", "action=\"(/cards/\\w+/remove)\""), Map.of());
+        api.form(action("/cards", "form[action$=/remove]"), Map.of());
 
         assertThat(reviewAfter("pause")).doesNotContain("Sort 0?");
         assertThat(api.get("/cards/decks").body()).contains("249 cards, paused");
@@ -136,28 +140,26 @@ class OwnCardsTest {
                 + IntStream.range(0, 250).mapToObj(n -> "Sort " + n + "?\tYes").collect(Collectors.joining("\n")));
         String list = "/cards?deck=Sorts&page=2";
 
-        String removed = sendForm(list, "action=\"(/cards/\\w+/remove.*?)\"", Map.of());
+        String removed = sendForm(list, "form[action*=/remove]", Map.of());
         assertThat(api.get(removed).body()).contains("Removed “Sort 149?”", "Sort 148?", "Page 2 of 3");
-        assertThat(sendForm(removed, "action=\"(/cards/\\w+/restore.*?)\"", Map.of()))
-                .isEqualTo(list);
+        assertThat(sendForm(removed, "form#removed", Map.of())).isEqualTo(list);
 
-        String edit = find(list, "href=\"([^\"]*)\">Sort 149").replace("&amp;", "&");
-        String seen = find(edit, "name=\"seen\" value=\"(.*?)\"");
+        String edit = page(list).expectFirst("a:containsOwn(Sort 149)").attr("href");
+        String seen = page(edit).expectFirst("#card-form [name=seen]").val();
         var changed = Map.of("question", "Stable?", "answer", "Yes", "seen", seen);
-        assertThat(sendForm(edit, "action=\"([^\"]*)\" class=\"stack\"", changed))
-                .isEqualTo(list);
+        assertThat(sendForm(edit, "#card-form", changed)).isEqualTo(list);
     }
 
     /// @return where it leads, without the anchor
-    private String sendForm(String page, String action, Map<String, String> fields) throws Exception {
-        var response = api.form(find(page, action).replace("&amp;", "&"), fields);
+    private String sendForm(String path, String form, Map<String, String> fields) throws Exception {
+        var response = api.form(action(path, form), fields);
         return response.headers().firstValue("Location").orElseThrow().replaceFirst("#.*", "");
     }
 
     @Test
     void aPictureIsServedInASandbox() throws Exception {
         importing("#html:true\n<img src='data:image/svg+xml,%3Csvg/%3E'>\tA tree");
-        var picture = api.get(find("/review", "<img src=\"(/cards/pictures/.*?)\""));
+        var picture = api.get(page("/review").expectFirst("img[src^=/cards/pictures/]").attr("src"));
         assertThat(picture.body()).isEqualTo("<svg/>");
         assertThat(picture.headers().allValues("Content-Security-Policy"))
                 .singleElement()
@@ -176,11 +178,11 @@ class OwnCardsTest {
                 .contains(" 119?", "Page 3 of 3")
                 .doesNotContain(" 99?");
 
-        String card = find("/cards", "action=\"(/cards/\\w+)\"");
+        String card = action("/cards", "#card-form");
         String start = "word ".repeat(50);
         api.form(card, Map.of("question", start + "okapi", "answer", "Yes"));
         assertThat(api.get("/search?q=okapi").body()).contains("1 result");
-        String seen = find(card, "name=\"seen\" value=\"([^\"]*)\"");
+        String seen = page(card).expectFirst("#card-form [name=seen]").val();
         api.form(card, Map.of("question", start + "quagga", "answer", "Yes", "seen", seen));
         assertThat(api.get("/search?q=quagga").body()).contains("1 result");
         assertThat(api.get("/search?q=okapi").body()).contains("No results");

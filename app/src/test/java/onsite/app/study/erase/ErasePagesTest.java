@@ -31,6 +31,8 @@ import onsite.app.platform.store.TutorExchange;
 import onsite.app.platform.terminal.Terminal;
 import onsite.app.platform.web.EraseLink;
 import onsite.exercise.ExerciseId;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -88,8 +90,9 @@ class ErasePagesTest {
     /// Goes from the overview through the confirmation.
     private static void erase(String address, String question, String secret) throws Exception {
         assertThat(html("/erase")).contains(address);
-        assertThat(html(address))
-                .contains(question, "undo this", "Older backups and exports still hold it", "action=\"" + address);
+        Document confirmation = Jsoup.parse(html(address));
+        assertThat(confirmation.text()).contains(question, "undo this", "Older backups and exports still hold it");
+        assertThat(confirmation.select("form").eachAttr("action")).contains(address);
         assertThat(html("/export.json")).contains(secret);
 
         HttpResponse<String> erased = api.form(address, Map.of());
@@ -108,7 +111,7 @@ class ErasePagesTest {
         notes.put(TWO_SUM.text(), new ExerciseNote("private note"), EARLIER);
         assertThat(run("backup").exit()).isZero();
         notes.remove(TWO_SUM.text(), EARLIER);
-        assertThat(html("/setup")).contains("href=\"/erase\"");
+        assertThat(Jsoup.parse(html("/setup")).select("a").eachAttr("href")).contains("/erase");
         assertThat(html("/erase")).contains("Deleted on 2026-03-0").doesNotContain("private note");
 
         erase(EraseLink.note(TWO_SUM), "Erase your note on Two Sum?", "private note");

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import onsite.app.TestContent;
 import onsite.catalog.ProblemCatalog;
 import onsite.exercise.Slug;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Element;
 import org.junit.jupiter.api.Test;
 
 class ApproachComparisonTableTest {
@@ -28,9 +30,10 @@ class ApproachComparisonTableTest {
                         CATALOG.problem(new Slug("two-sum")).orElseThrow())
                 .orElseThrow();
         assertThat(table.approaches()).isEqualTo(3);
-        assertThat(table.html().text())
-                .startsWith("<table>")
-                .contains("<th>when to use it</th>", "<td>all pairs</td>")
-                .doesNotContain("hash join");
+        Element body = Jsoup.parseBodyFragment(table.html().text()).body();
+        assertThat(body.childNode(0).nodeName()).isEqualTo("table");
+        assertThat(body.select("th").eachText()).contains("when to use it");
+        assertThat(body.select("td").eachText()).contains("all pairs");
+        assertThat(body.text()).doesNotContain("hash join");
     }
 }

@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import onsite.app.ApiClient;
-import onsite.app.Patterns;
 import onsite.app.Ran;
 import onsite.app.Server;
 import onsite.app.TestContent;
@@ -25,6 +24,7 @@ import onsite.app.platform.practice.PracticeSnapshot;
 import onsite.app.platform.store.Store;
 import onsite.coach.memory.Rating;
 import onsite.exercise.ExerciseId;
+import org.jsoup.Jsoup;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -199,7 +199,7 @@ class LeetCodeHistoryTest {
         }
         try (Server server = Server.start(context, 0)) {
             var api = new ApiClient(server.address());
-            while (api.get(PAGE).body().contains("id=\"judging\"")) {
+            while (isJudging(api.get(PAGE).body())) {
                 Thread.sleep(50);
             }
         }
@@ -216,7 +216,6 @@ class LeetCodeHistoryTest {
     }
 
     @Test
-    @Tag("long")
     void aGroupTakesUploadsButNoPath() throws Exception {
         try (TestGroup group = TestGroup.start(directory)) {
             ApiClient api = group.signedIn("Ines");
@@ -225,12 +224,17 @@ class LeetCodeHistoryTest {
             assertThat(api.post(PAGE, path).body()).contains("Upload the folder instead.");
             upload(api);
             assertThat(group.signedIn("Olga").get(PAGE).body()).doesNotContain("Climbing Stairs");
-            String id =
-                    Patterns.find("name=\"id\" value=\"(\\d+)", api.get(PAGE).body());
+            String id = Jsoup.parse(api.get(PAGE).body())
+                    .expectFirst("button[name=id]")
+                    .val();
             assertThat(api.form("/import/undo", Map.of("id", id)).body())
                     .contains("Undid the import of 4 problems.")
                     .doesNotContain("Climbing Stairs");
         }
+    }
+
+    private static boolean isJudging(String page) {
+        return !Jsoup.parse(page).select("#judging").isEmpty();
     }
 
     private static void upload(ApiClient api) throws Exception {
@@ -241,7 +245,7 @@ class LeetCodeHistoryTest {
         String page = api.post(PAGE, JSON.writeValueAsString(Map.of("files", FILES, "confirmed", true)))
                 .body();
         assertThat(page).contains("Imported.");
-        while (page.contains("id=\"judging\"")) {
+        while (isJudging(page)) {
             Thread.sleep(50);
             page = api.get(PAGE).body();
         }

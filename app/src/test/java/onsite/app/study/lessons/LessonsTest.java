@@ -19,6 +19,7 @@ import onsite.app.Server;
 import onsite.app.TestContent;
 import onsite.app.platform.command.CommandContext;
 import onsite.app.platform.terminal.Terminal;
+import org.jsoup.Jsoup;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -145,16 +146,24 @@ class LessonsTest {
         return response.headers().firstValue("Location").orElse(response.body());
     }
 
+    /// Whether the page hides the text below the prediction on line 5.
+    private static boolean isRestHidden(String html) {
+        return Jsoup.parse(html).expectFirst("#after-5").hasAttr("hidden");
+    }
+
     @Test
     void theTextBelowAPredictionUnfoldsWithItsRun() throws Exception {
-        assertThat(api.get("/lesson/queues").body()).contains("What fails?", "id=\"after-5\" hidden");
-        assertThat(api.get("/lesson/queues?all").body()).contains("id=\"after-5\">");
+        String folded = api.get("/lesson/queues").body();
+        assertThat(folded).contains("What fails?");
+        assertThat(isRestHidden(folded)).isTrue();
+        assertThat(isRestHidden(api.get("/lesson/queues?all").body())).isFalse();
 
         String ran = sent("/lesson/queues/run", Map.of("line", "5", "predicted", "<b>all</b>"));
 
-        assertThat(ran)
-                .contains("id=\"after-5\">", "&lt;b&gt;all", "queue: 50")
-                .containsPattern("Calls to db</dt><dd><strong>(59|60)\\d/s");
+        assertThat(isRestHidden(ran)).isFalse();
+        assertThat(ran).contains("&lt;b&gt;all", "queue: 50");
+        assertThat(Jsoup.parse(ran).select("dt:contains(Calls to db) + dd").text())
+                .containsPattern("^(59|60)\\d/s");
         assertThat(api.form("/lesson/queues/run", Map.of("line", "6")).statusCode())
                 .isEqualTo(404);
     }

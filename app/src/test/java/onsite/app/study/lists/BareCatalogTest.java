@@ -17,6 +17,7 @@ import onsite.app.FeatureRegistry;
 import onsite.app.Server;
 import onsite.app.platform.command.CommandContext;
 import onsite.app.platform.terminal.Terminal;
+import org.jsoup.Jsoup;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -59,9 +60,11 @@ class BareCatalogTest {
     void everyPageIsThereWithoutAnything() throws Exception {
         try (Server server = start()) {
             assertThat(get(server, "/roadmap")).contains("No roadmap", "By category");
-            assertThat(get(server, "/practice"))
-                    .contains("href=\"/systems\"")
-                    .doesNotContain("href=\"/problems\"", "/practice/kata", "/practice/card");
+            String practice = get(server, "/practice");
+            assertThat(Jsoup.parse(practice).select("a").eachAttr("href"))
+                    .contains("/systems")
+                    .doesNotContain("/problems");
+            assertThat(practice).doesNotContain("/practice/kata", "/practice/card");
             assertThat(get(server, "/approaches")).contains("Nothing to compare");
             assertThat(get(server, "/today")).contains("All done");
             assertThat(get(server, "/review")).contains("There are no cards yet");
@@ -93,7 +96,9 @@ class BareCatalogTest {
 
             var page = person.form("/systems/chat/start", Map.of());
             assertThat(page.statusCode()).isEqualTo(500);
-            assertThat(page.body()).contains("create the folder", "action=\"/systems/chat/start\"", "Try again");
+            assertThat(page.body()).contains("create the folder", "Try again");
+            assertThat(Jsoup.parse(page.body()).select("form").eachAttr("action"))
+                    .contains("/systems/chat/start");
             assertThat(ApiClient.json(program.form("/systems/chat/start", Map.of()))
                             .toString())
                     .contains("create the folder");

@@ -26,6 +26,8 @@ import onsite.app.platform.store.Store;
 import onsite.app.platform.terminal.Terminal;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.ExerciseInfo;
+import org.jsoup.Jsoup;
+import org.jsoup.select.Elements;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -71,6 +73,10 @@ class ListsAndNotesTest {
 
     private static String page(String path) throws Exception {
         return RecordedVersion.readable(api.get(path).body());
+    }
+
+    private static Elements select(String path, String selector) throws Exception {
+        return Jsoup.parse(api.get(path).body()).select(selector);
     }
 
     private static void aimAt(String company) throws Exception {
@@ -154,9 +160,8 @@ class ListsAndNotesTest {
     @Test
     void aNoteIsMarkdownAndSearchableButHiddenInAMockRound() throws Exception {
         post("/notes/problem/two-sum", Map.of("markdown", "**Quokka** first <script>alert(1)</script>"));
-        assertThat(api.get("/problems/two-sum").body())
-                .contains("<strong>Quokka</strong>")
-                .doesNotContain("<script>alert");
+        assertThat(select("/problems/two-sum", "#own-note strong").text()).isEqualTo("Quokka");
+        assertThat(api.get("/problems/two-sum").body()).doesNotContain("<script>alert");
         List<String> places = List.of("/problems/two-sum", "/lists", "/search?q=quokka", "/notes/problem/two-sum");
 
         String round = post("/interview/two-sum", Map.of());
@@ -180,9 +185,7 @@ class ListsAndNotesTest {
                 post(Notebook.address(exercise.id()), Map.of("markdown", "Wombat"));
                 String address = ExerciseRegistry.address(exercise.id())
                         + (exercise.id().is(ExerciseId.CARD) ? "&show=1&typed=x" : "");
-                assertThat(api.get(address).body().contains("<p>Wombat</p>"))
-                        .as(address)
-                        .isTrue();
+                assertThat(select(address, "#own-note p").eachText()).as(address).contains("Wombat");
             }
         }
     }
@@ -203,7 +206,8 @@ class ListsAndNotesTest {
         "ticketmaster, /design/booking-system"
     })
     void searchKnowsFamiliarNames(String typed, String address) throws Exception {
-        assertThat(api.get("/search?q=" + typed).body()).contains("href=\"" + address);
+        assertThat(select("/search?q=" + typed, "#results a").eachAttr("href"))
+                .anyMatch(link -> link.startsWith(address));
     }
 
     @ParameterizedTest
@@ -253,6 +257,7 @@ class ListsAndNotesTest {
     void aDesignInterviewStartsAtTheTargetsLevel() throws Exception {
         aimAt("meta");
 
-        assertThat(api.get("/design/news-feed").body()).contains("value=\"mid\"><button class=\"primary big\">");
+        assertThat(select("/design/news-feed", "form:has(button.primary) [name=level]").val())
+                .isEqualTo("mid");
     }
 }

@@ -6,7 +6,6 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import onsite.app.ApiClient;
 import onsite.app.Server;
 import onsite.app.TestContext;
@@ -43,22 +42,14 @@ class ListsTest {
         server.close();
     }
 
-    private static List<String> all(String pattern, String address) throws Exception {
-        HttpResponse<String> page = api.get(address);
-        assertThat(page.statusCode()).as(address).isEqualTo(200);
-        return Pattern.compile(pattern)
-                .matcher(page.body())
-                .results()
-                .map(match -> match.group(1))
-                .toList();
-    }
-
     private static List<String> items(String address) throws Exception {
-        return all("<li[^>]*><a href=\"([^\"]+)\"", address);
+        return page(address).select("li > a").eachAttr("href");
     }
 
     private static Document page(String address) throws Exception {
-        return Jsoup.parse(api.get(address).body());
+        HttpResponse<String> page = api.get(address);
+        assertThat(page.statusCode()).as(address).isEqualTo(200);
+        return Jsoup.parse(page.body());
     }
 
     @Test
@@ -78,7 +69,7 @@ class ListsTest {
 
         assertThat(items("/practice")).isEqualTo(kinds);
         for (String kind : kinds) {
-            assertThat(all("<a href=\"([^\"]+)\" aria-current=\"page\">[A-Z]", kind))
+            assertThat(page(kind).select(".subnav a[aria-current=page]").eachAttr("href"))
                     .containsExactly(kind);
             assertThat(items(kind)).as(kind).isNotEmpty();
         }

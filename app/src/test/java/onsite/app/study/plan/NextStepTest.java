@@ -13,10 +13,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import onsite.app.ApiClient;
 import onsite.app.FeatureRegistry;
+import onsite.app.Patterns;
 import onsite.app.RecordedCandidate.MovedClock;
 import onsite.app.Server;
 import onsite.app.TestContent;
@@ -28,6 +27,10 @@ import onsite.app.platform.terminal.Terminal;
 import onsite.coach.memory.Rating;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.interview.RoundType;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Document;
+import org.jsoup.nodes.Element;
+import org.jsoup.select.Elements;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -37,8 +40,6 @@ import org.junit.jupiter.api.io.TempDir;
 /// Every page names the same next step, and the step opens where it can be done.
 @Tag("slow")
 class NextStepTest {
-    private static final String PANEL = "(?s)<section class=\"next\\b.*?";
-
     @TempDir
     private Path home;
 
@@ -71,7 +72,8 @@ class NextStepTest {
     void aNewcomerStartsWithTwoSumEverywhere() throws Exception {
         assertThat(everywhere()).isEqualTo("Two Sum");
         assertThat(page("/problems")).contains("Start here");
-        assertThat(page("/progress")).doesNotContain("not ready", "<dd>0</dd>", "0 in 10");
+        assertThat(page("/progress")).doesNotContain("not ready", "0 in 10");
+        assertThat(select("/progress", "dd").eachText()).doesNotContain("0");
     }
 
     @Tag("long")
@@ -108,7 +110,7 @@ class NextStepTest {
         }
         assertThat(everywhere()).isEqualTo("Mock round: Coding");
 
-        String round = begin(find(page("/today"), PANEL + "name=\"type\" value=\"(.*?)\""));
+        String round = begin(panel("/today").expectFirst("[name=type]").val());
         clock.pass(Duration.ofMinutes(30));
         api.form(round + "/end", Map.of());
         api.form(round + "/predict", Map.of("guess", "strong-yes"));
@@ -132,7 +134,7 @@ class NextStepTest {
     void onADayOffTodayOffersWhatTheOtherPagesName() throws Exception {
         api.form("/plan", Map.of("date", in(30), "hours", "2", "off", "MONDAY"));
 
-        assertThat(page("/today")).contains("Day off", "Up next: " + title("/progress") + ".");
+        assertThat(panel("/today").text()).contains("Day off", "Up next: " + title("/progress") + ".");
         assertThat(title("/practice")).isEqualTo(title("/progress"));
     }
 
@@ -141,7 +143,8 @@ class NextStepTest {
     void practiceOffersSomethingThatFitsTheMinutes() throws Exception {
         plan("meta", 42);
         for (int minutes : List.of(10, 25, 45, 60)) {
-            String needed = find(page("/practice?minutes=" + minutes), PANEL + "<span>(\\d+) min");
+            String note = panel("/practice?minutes=" + minutes).select(".eyebrow span").text();
+            String needed = Patterns.find("^(\\d+) min", note);
             assertThat(Integer.parseInt(needed)).isBetween(1, minutes);
         }
         assertThat(title("/practice?minutes=60")).isEqualTo(title("/today"));
@@ -171,7 +174,7 @@ class NextStepTest {
     @Test
     void aDeletedExerciseLeavesTheList() throws Exception {
         api.form("/plan/exercises", Map.of("name", "Maze", "difficulty", "easy", "minutes", "20"));
-        String own = find(page("/plan"), "href=\"/own/(\\w+)\"");
+        String own = Patterns.find("/own/(\\w+)", select("/plan", "a[href^=/own/]").attr("href"));
         api.form("/own/" + own + "/done", Map.of("times", "0", "rating", "1", "minutes", "20"));
         clock.pass(Duration.ofDays(3));
         assertThat(page("/today")).contains("Maze");
@@ -189,40 +192,41 @@ class NextStepTest {
         Set<String> loops = new TreeSet<>();
         for (var company : context.loadContent().interview().companies().keySet()) {
             plan(company.text(), 140);
-            Pattern.compile("<li>\\s*<a href=\"(/([a-z]+)[^\"]*)\"><span class=\"name\"")
-                    .matcher(page("/plan"))
-                    .results()
-                    .forEach(step -> {
-                        examples.putIfAbsent(step.group(2), step.group(1));
-                        if (step.group(1).startsWith("/mocks?company=")) {
-                            loops.add(step.group(1));
-                        } else if (step.group(2).equals("mocks")) {
-                            rounds.add(step.group(1).replace("/mocks?round=", ""));
-                        }
-                    });
+            for (String step : select("/plan", "li > a[href^=/]:has(> .name:first-child)").eachAttr("href")) {
+                String sort = Patterns.find("^/([a-z]+)", step);
+                examples.putIfAbsent(sort, step);
+                if (step.startsWith("/mocks?company=")) {
+                    loops.add(step);
+                } else if (sort.equals("mocks")) {
+                    rounds.add(step.replace("/mocks?round=", ""));
+                }
+            }
         }
         Map<String, String> tools = new HashMap<>(Map.of(
-                "problems", "id=\"submit\"",
-                "kata", "id=\"submit\"",
-                "object", "id=\"submit\"",
-                "lab", "id=\"submit\"",
-                "design", "name=\"level\"",
-                "questions", "role=\"timer\"",
-                "review", "class=\"card-face\"",
-                "mocks", "action=\"/mocks/single\""));
-        tools.put("squash", "id=\"submit\"");
-        tools.put("integration", "id=\"submit\"");
-        tools.put("sql", "id=\"submit\"");
-        tools.put("reviews", "name=\"language\"");
-        tools.put("drill", "Talk it through");
-        tools.put("stories", "<textarea");
+                "problems", "#submit",
+                "kata", "#submit",
+                "object", "#submit",
+                "lab", "#submit",
+                "design", "[name=level]",
+                "questions", "[role=timer]",
+                "review", ".card-face",
+                "mocks", "form[action=/mocks/single]"));
+        tools.put("squash", "#submit");
+        tools.put("integration", "#submit");
+        tools.put("sql", "#submit");
+        tools.put("reviews", "[name=language]");
+        tools.put("drill", "button:contains(Talk it through)");
+        tools.put("stories", "#story-form textarea");
         assertThat(examples.keySet()).containsExactlyInAnyOrderElementsOf(tools.keySet());
         for (var example : examples.entrySet()) {
-            assertThat(page(example.getValue())).contains(tools.get(example.getKey()));
+            assertThat(select(example.getValue(), tools.get(example.getKey())))
+                    .as(example.getValue())
+                    .isNotEmpty();
         }
         assertThat(loops).isNotEmpty();
         for (String loop : loops) {
-            assertThat(page(loop)).contains("action=\"/mocks\"", "value=\"" + loop.replaceAll(".*=", "") + "\"");
+            assertThat(select(loop, "form[action=/mocks] [name=company]").eachAttr("value"))
+                    .contains(loop.replaceAll(".*=", ""));
         }
         for (String type : rounds) {
             clock.pass(Duration.ofMinutes(1));
@@ -259,11 +263,19 @@ class NextStepTest {
     }
 
     private String title(String path) throws Exception {
-        return find(page(path), PANEL + "<h2 class=\"title\"[^>]*>(.*?)</h2>");
+        return panel(path).expectFirst("h2.title").text();
     }
 
     private String address(String path) throws Exception {
-        return find(page(path), PANEL + "href=\"(.*?)\"");
+        return panel(path).expectFirst("a").attr("href");
+    }
+
+    private Element panel(String path) throws Exception {
+        return Jsoup.parse(page(path)).expectFirst("section.next");
+    }
+
+    private Elements select(String path, String selector) throws Exception {
+        return Jsoup.parse(page(path)).select(selector);
     }
 
     private String page(String path) throws Exception {
@@ -273,12 +285,6 @@ class NextStepTest {
         }
         assertThat(response.statusCode()).as(path).isEqualTo(200);
         return response.body();
-    }
-
-    private static String find(String page, String pattern) {
-        Matcher found = Pattern.compile(pattern).matcher(page);
-        assertThat(found.find()).as(pattern + " in " + page).isTrue();
-        return found.group(1);
     }
 
     private String begin(String type) throws Exception {
@@ -315,23 +321,27 @@ class NextStepTest {
     void aPlannedProblemTakesAsLongAsItsPageSays() throws Exception {
         plan("meta", 42);
 
-        assertThat(page(address("/today"))).contains("<span>" + find(page("/today"), PANEL + "(\\d+ min)") + "</span>");
+        String planned = Patterns.find("\\d+ min", panel("/today").text());
+        assertThat(select(address("/today"), "#problem-facts span").eachText()).contains(planned);
     }
 
     @Tag("long")
     @Test
     void everyDayOfThePlanShowsTheMinutesOfTheLists() throws Exception {
         plan("meta", 42);
-        String lists = page("/problems") + page("/questions");
-        Pattern row = Pattern.compile(
-                "<li>\\s*<a (href=\"/(?:problems|questions)/[^\"]+\")>.*<small>(?!Review<).*>(\\d+) min");
+        Document lists = Jsoup.parse(page("/problems") + page("/questions"));
+        Elements steps = select("/plan", "#weeks li:not(.done) > a[href~=^/(problems|questions)/]")
+                .not(":has(> small:matchesOwn(^Review$))");
 
-        assertThat(row.matcher(page("/plan")).results())
-                .anyMatch(step -> step.group(1).contains("/problems/"))
-                .anyMatch(step -> step.group(1).contains("/questions/"))
-                .allSatisfy(step -> assertThat(find(lists, "(?s)<li[^>]*>\\s*<a " + step.group(1) + ".*?(\\d+) min<"))
-                        .as(step.group(1))
-                        .isEqualTo(step.group(2)));
+        assertThat(steps.eachAttr("href"))
+                .anyMatch(address -> address.startsWith("/problems/"))
+                .anyMatch(address -> address.startsWith("/questions/"));
+        for (Element step : steps) {
+            Element listed = lists.expectFirst("li > a[href='" + step.attr("href") + "']");
+            assertThat(listed.expectFirst("span:matchesOwn(^\\d+ min$)").text())
+                    .as(step.attr("href"))
+                    .isEqualTo(step.expectFirst(".time").text());
+        }
     }
 
     @Tag("long")
@@ -339,7 +349,7 @@ class NextStepTest {
     void theCountOfSystemsSaysThatItCountsDesigns() throws Exception {
         finish("design:news-feed");
 
-        assertThat(find(page("/systems"), "id=\"count\"[^>]*>(.*?)<")).matches("1 of \\d+ designs done");
+        assertThat(select("/systems", "#count").text()).matches("1 of \\d+ designs done");
     }
 
     @Tag("long")
@@ -355,12 +365,13 @@ class NextStepTest {
     @Tag("long")
     @Test
     void theTileOfCardsAddsUpToTheCardsThatOpen() throws Exception {
-        assertThat(page("/practice")).containsPattern("\\d<span class=\"unseen\"> cards<");
-        String card = find(page("/review"), "name=\"card\" value=\"(.*?)\"");
+        String tally = ".tiles a[href=/practice/card] small";
+        assertThat(select("/practice", tally).text()).containsPattern("\\d cards$");
+        String card = select("/review", "[name=card]").val();
         api.form("/review", Map.of("card", card, "rating", "1", "seen", "0"));
         clock.pass(Duration.ofDays(1));
 
-        assertThat(page("/practice")).contains("<small>1 due, 10 new<");
+        assertThat(select("/practice", tally).text()).startsWith("1 due, 10 new");
         assertThat(page("/practice/card")).contains("11 cards", "1 due, 10 new.");
     }
 }

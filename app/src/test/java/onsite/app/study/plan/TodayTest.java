@@ -9,8 +9,6 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import onsite.app.ApiClient;
 import onsite.app.RecordedCandidate.MovedClock;
 import onsite.app.RecordedPractice;
@@ -21,6 +19,8 @@ import onsite.app.platform.store.PracticeEntry;
 import onsite.app.platform.store.Store;
 import onsite.coach.memory.Rating;
 import onsite.exercise.ExerciseId;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -30,8 +30,6 @@ import org.junit.jupiter.api.io.TempDir;
 /// The first visit, and the list that stays until midnight.
 @Tag("slow")
 class TodayTest {
-    private static final Pattern ROW = Pattern.compile("(?s)<li class=\"(\\w*)\">.*?<span class=\"name\">(.*?)</span>");
-
     @TempDir
     private Path home;
 
@@ -61,12 +59,14 @@ class TodayTest {
         assertThat(response.statusCode()).isEqualTo(303);
     }
 
-    /// Names and states, such as `Two Sum now`.
+    private Document today() throws Exception {
+        return Jsoup.parse(api.get("/today").body());
+    }
+
+    /// Names and states, such as `Two Sum now`. Leaves out open lessons, whose rows have no state.
     private List<String> list() throws Exception {
-        String page = api.get("/today").body();
-        return ROW.matcher(page)
-                .results()
-                .map((MatchResult row) -> (row.group(2) + " " + row.group(1)).strip())
+        return today().select("ol.tasks > li[class]").stream()
+                .map(row -> (row.select(".name").text() + " " + row.className()).strip())
                 .toList();
     }
 
@@ -89,10 +89,8 @@ class TodayTest {
     }
 
     private String nextProblem() throws Exception {
-        var start = Pattern.compile("button primary big\" href=\"/problems/([a-z0-9-]+)\"");
-        var found = start.matcher(api.get("/today").body());
-        assertThat(found.find()).isTrue();
-        return found.group(1);
+        String address = today().expectFirst("a.primary[href^=/problems/]").attr("href");
+        return address.replace("/problems/", "");
     }
 
     @Test
@@ -105,7 +103,8 @@ class TodayTest {
         interviewIn(6);
 
         assertThat(api.get("/").headers().firstValue("Location")).contains("/today");
-        assertThat(api.get("/today").body()).contains("<strong>42</strong>", "days to Meta");
+        assertThat(today().select(".countdown strong").text()).isEqualTo("42");
+        assertThat(today().select(".countdown").text()).contains("days to Meta");
     }
 
     @Test
@@ -114,8 +113,8 @@ class TodayTest {
                 api.form("/welcome", Map.of("company", "meta", "date", "2026-01-01", "hours", "2", "language", "go"));
 
         assertThat(response.statusCode()).isEqualTo(422);
-        assertThat(response.body())
-                .contains("Your interview was on", "When is your first interview?", "value=\"meta\"");
+        assertThat(response.body()).contains("Your interview was on", "When is your first interview?");
+        assertThat(Jsoup.parse(response.body()).select("[name=company]").val()).isEqualTo("meta");
     }
 
     @Test
@@ -166,7 +165,8 @@ class TodayTest {
         while (!list().getFirst().startsWith("Mock round")) {
             clock.pass(Duration.ofDays(1));
         }
-        assertThat(api.get("/today").body()).contains("action=\"/mocks/single\"", "Mark as done");
+        assertThat(today().select("form").eachAttr("action")).contains("/mocks/single");
+        assertThat(today().select("button").eachText()).contains("Mark as done");
 
         api.form("/today/finished", Map.of());
 

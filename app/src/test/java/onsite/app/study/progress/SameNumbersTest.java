@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import onsite.app.TestContent;
+import org.jsoup.nodes.Element;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -39,7 +40,8 @@ class SameNumbersTest {
     void aLessonCountsTowardTheDayAndIsCheckedOff() throws Exception {
         ShownNumbers.assertAgree(candidate);
         int before = minutesLeft();
-        String lesson = find(candidate.html("/today"), "href=\"/lesson/([a-z-]+)\"");
+        String address = candidate.element("/today", "a[href^=/lesson/]").attr("href");
+        String lesson = find(address, "/lesson/([a-z-]+)");
         String markdown = Files.readString(TestContent.ALL.resolve("lessons/" + lesson + ".md"));
         List<String> right = Pattern.compile("(?m)^  right: \"?(.*?)\"?$")
                 .matcher(markdown)
@@ -84,7 +86,8 @@ class SameNumbersTest {
     @Test
     void anExerciseThatIsAddedDuringTheDayGetsAFirstAttemptBeforeItsReviews() throws Exception {
         for (int i = 0; i < 2; i++) {
-            candidate.practice(find(candidate.html("/today"), "primary big\" href=\"/problems/([a-z-]+)"));
+            Element start = candidate.element("/today", "a.primary[href^=/problems/]");
+            candidate.practice(start.attr("href").replace("/problems/", ""));
         }
 
         candidate.send("/plan/exercises", Map.of("name", "Maze", "difficulty", "medium", "minutes", "25"));

@@ -24,6 +24,9 @@ import onsite.app.platform.rounds.MockEventCodec;
 import onsite.app.platform.rounds.RoundPlan;
 import onsite.app.platform.store.SessionId;
 import onsite.app.platform.terminal.Terminal;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Document;
+import org.jsoup.nodes.Element;
 
 /// Somebody who prepares for Meta in Python, through the pages and commands of their own Onsite.
 final class ScriptedCandidate implements AutoCloseable {
@@ -71,6 +74,11 @@ final class ScriptedCandidate implements AutoCloseable {
         return page.body();
     }
 
+    /// The first element that matches. Fails the test if none does.
+    Element element(String path, String selector) throws Exception {
+        return Jsoup.parse(html(path)).expectFirst(selector);
+    }
+
     /// The page's text, with one line for each element.
     String page(String path) throws Exception {
         return RecordedPractice.text(html(path));
@@ -95,12 +103,12 @@ final class ScriptedCandidate implements AutoCloseable {
     /// Stops early if no card is left.
     void rateCardsGood(int count) throws Exception {
         for (int i = 0; i < count; i++) {
-            String page = html("/review?show=1");
-            if (!page.contains("name=\"card\"")) {
+            Document page = Jsoup.parse(html("/review?show=1"));
+            String card = page.select("[name=card]").val();
+            if (card.isEmpty()) {
                 return;
             }
-            String card = find(page, "name=\"card\" value=\"(.*?)\"");
-            String seen = find(page, "name=\"seen\" value=\"(.*?)\"");
+            String seen = page.expectFirst(".grades [name=seen]").val();
             send("/review", Map.of("card", card, "seen", seen, "rating", "3"));
         }
     }

@@ -7,6 +7,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.regex.Pattern;
 import onsite.app.RecordedPractice;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Element;
 
 /// Compares the numbers that the pages and the terminal show for the same facts.
 final class ShownNumbers {
@@ -27,9 +29,8 @@ final class ShownNumbers {
         String today = candidate.html("/today");
         String plan = candidate.page("/plan");
         String summary = find(RecordedPractice.text(today), "Today’s list\n(.*)");
-        String rows = find(today, "(?s)<ol class=\"tasks\">(.*?)</ol>");
-        String openRows = rows.replaceAll("(?s)<li class=\"done\">.*?</li>", "");
-        assertThat(minutes(RecordedPractice.text(openRows))).as(rows).isEqualTo(minutes(summary));
+        Element rows = Jsoup.parse(today).expectFirst("ol.tasks");
+        assertThat(minutes(rows.select("li:not(.done)").text())).as(rows.text()).isEqualTo(minutes(summary));
         assertThat(find(plan, "\nToday\n.* · (.*)")).isEqualTo(summary);
         assertThat(find(terminal, "Today's list: (.*)")).isEqualTo(summary);
 
@@ -51,7 +52,7 @@ final class ShownNumbers {
     }
 
     private static void assertSameCards(ScriptedCandidate candidate, String terminal, String stats) throws Exception {
-        String tally = find(candidate.html("/review"), "id=\"count\">(.*?)<");
+        String tally = candidate.element("/review", "#count").text();
         assertThat(find(stats, "\ncards  +(.*)")).isEqualTo(tally);
         String progress = candidate.page("/progress");
         if (progress.contains("Coming up")) {
@@ -77,7 +78,7 @@ final class ShownNumbers {
     }
 
     static String upNext(ScriptedCandidate candidate, String path) throws Exception {
-        return RecordedPractice.text(find(candidate.html(path), "(?s)class=\"eyebrow\">Up next.*?<h2[^>]*>(.*?)</h2>"));
+        return candidate.element(path, ".eyebrow:containsOwn(Up next) + h2").text();
     }
 
     /// The sum of all times in a text, such as `2 h 5 min`.
