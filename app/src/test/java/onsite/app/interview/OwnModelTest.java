@@ -184,7 +184,6 @@ class OwnModelTest {
                 .doesNotContain("id=\"hint-0\"");
     }
 
-    @Tag("long")
     @Test
     void itSeesWhatTheJudgeFoundAndCannotWaveItThrough() throws Exception {
         String round = explained();
@@ -204,7 +203,6 @@ class OwnModelTest {
         assertThat(chat.requests().getLast().text()).contains("return [0, 0]", "Wrong Answer on nums");
     }
 
-    @Tag("long")
     @Test
     void inADesignItOnlyKnowsWhatTheCandidateFoundOut() throws Exception {
         String room = post("/design/url-shortener", Map.of());
@@ -342,7 +340,6 @@ class OwnModelTest {
                 .doesNotContain("The interview goes on");
     }
 
-    @Tag("long")
     @Test
     void theKeyStaysInItsFileAndNeverGoesToAnotherServer() throws Exception {
         explained();
@@ -380,7 +377,6 @@ class OwnModelTest {
                 .contains("replied as an interviewer, and as a reader");
     }
 
-    @Tag("long")
     @Test
     void aBadAddressGetsASentenceAndChangesNothing() throws Exception {
         var refused = api.form("/setup/language-model", Map.of("address", "ollama", "model", "m", "key", KEY));

@@ -290,7 +290,6 @@ final class IntegrationGraderTest {
                 .contains("[ended]");
     }
 
-    @Tag("long")
     @Test
     void aFailureWhileOnsiteStandsStillIsNoVerdict() throws InterruptedException {
         Codebase impatient =

@@ -283,7 +283,7 @@ final class SqlGraderTest {
         assertThat(story).startsWith("AC 6 statements failed.").contains("candidate  3", "seven\n7");
     }
 
-    @Tag("long")
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
             SELECT count(*) FROM generate_series(1, 99999) a WHERE 0 < (SELECT sum(a + b) FROM generate_series(1, 99999) b) | TLE Your SQL was still running

@@ -15,14 +15,12 @@ import onsite.app.platform.store.PersonId;
 import onsite.app.platform.store.Role;
 import onsite.app.platform.store.Store;
 import onsite.testing.TestPostgreSql;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A teacher at a desk, and a member on a phone.
 @ExtendWith(Stage.class)
-@Tag("long")
 class AssigningTest {
     @Test
     void aTeacherSeesWhoIsStuckUntilTheyStopSharing(Stage stage, @TempDir Path home) {

@@ -4,13 +4,11 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// A candidate who reads what the assistant proposes.
 @ExtendWith(Stage.class)
-@Tag("long")
 final class AssistedTest {
     private static void press(Visit visit, String button) {
         visit.button(button).click();

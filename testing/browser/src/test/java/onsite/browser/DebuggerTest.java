@@ -161,7 +161,6 @@ final class DebuggerTest {
         }
     }
 
-    @Tag("long")
     @Test
     void aForgedRecordingStaysTextAndBreaksNothing(Stage stage) {
         String forged = """

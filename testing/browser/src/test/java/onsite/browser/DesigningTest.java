@@ -12,7 +12,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /// An object design in several files, which grow with the requirements.
 @ExtendWith(Stage.class)
-@Tag("long")
 final class DesigningTest {
     private static final Path LOT = Onsite.content().resolve("objects/parking-lot");
 
@@ -43,6 +42,7 @@ final class DesigningTest {
     }
 
     @Test
+    @Tag("long")
     void aDesignCanBeWrittenInPython(Stage stage) throws IOException {
         Path chat = Onsite.content().resolve("objects/chat/python");
         try (Visit visit = stage.visit()) {
@@ -74,6 +74,7 @@ final class DesigningTest {
     }
 
     @Test
+    @Tag("long")
     void aDeletedFileComesBack(Stage stage) {
         try (Visit visit = stage.visit()) {
             Page page = begin(visit);

@@ -194,7 +194,6 @@ final class EditorAidsTest {
         }
     }
 
-    @Tag("long")
     @Test
     void aMockRoundAndTheSettingsTurnTheHelpOff(Stage stage) {
         try (Visit visit = stage.visit()) {

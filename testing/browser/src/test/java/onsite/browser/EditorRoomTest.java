@@ -3,13 +3,11 @@ package onsite.browser;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 
 import com.microsoft.playwright.Page;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// A mock round in the shared editor.
 @ExtendWith(Stage.class)
-@Tag("long")
 final class EditorRoomTest {
     @Test
     void theInterviewerSeesTheDraftAndTheVerdict(Stage stage) {

@@ -76,7 +76,6 @@ final class KeepingTest {
             };
             """;
 
-    @Tag("long")
     @Test
     void twoTabsThatTypeAtOnceKeepBothTexts(Stage stage) {
         try (Visit visit = stage.visit()) {
@@ -106,7 +105,6 @@ final class KeepingTest {
         page.keyboard().type(text);
     }
 
-    @Tag("long")
     @Test
     void resetCanBeUndone(Stage stage) {
         try (Visit visit = stage.visit()) {

@@ -1,5 +1,6 @@
 package onsite.browser;
 
+import org.junit.jupiter.api.Test;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 
 import com.microsoft.playwright.Locator;
@@ -9,17 +10,23 @@ import java.nio.file.Files;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /// A counter that loses a like, and how its author follows the story to a fix.
 @ExtendWith(Stage.class)
-@Tag("long")
 final class LabTest {
 
-    @ParameterizedTest
-    @EnumSource(Look.class)
-    void aStoryIsFollowedAndAFixIsTriedOnIt(Look look, Stage stage) throws IOException {
+    @Test
+    void aStoryIsFollowedAndAFixIsTriedOnIt(Stage stage) throws IOException {
+        findAndFix(Look.WIDE, stage);
+    }
+
+    @Test
+    @Tag("long")
+    void soItIsOnAPhone(Stage stage) throws IOException {
+        findAndFix(Look.PHONE, stage);
+    }
+
+    private static void findAndFix(Look look, Stage stage) throws IOException {
         try (Visit visit = stage.visit(look)) {
             Page page = visit.open("/lab/like-counter?stage=1").page();
             visit.shown("Code").write("Python", version("broken/sends-once.py"));

@@ -3,13 +3,11 @@ package onsite.browser;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 
 import com.microsoft.playwright.Page;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// A lesson from the first prediction to the check.
 @ExtendWith(Stage.class)
-@Tag("long")
 final class LessonTest {
     @Test
     void eachRunUnfoldsTheNextPart(Stage stage) {

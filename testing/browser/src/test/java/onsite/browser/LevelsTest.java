@@ -6,13 +6,11 @@ import com.microsoft.playwright.Page;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// A task with levels, from starting the clock to the debrief.
 @ExtendWith(Stage.class)
-@Tag("long")
 final class LevelsTest {
     private static final Path SUBMISSIONS = Onsite.content().resolve("levels/stockroom/submissions");
 

@@ -12,7 +12,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /// Interview mode alone, and a whole mock loop with an interviewer's window beside the candidate's.
 @ExtendWith(Stage.class)
-@Tag("long")
 final class MockLoopTest {
     private static final int LOOPS_ROUNDS = 5;
     private static final double VERDICT_MILLIS = 300_000;
@@ -111,6 +110,7 @@ final class MockLoopTest {
     }
 
     @Test
+    @Tag("long")
     void aWholeLoopWithAnInterviewerBesideTheCandidate(Stage stage) {
         try (Visit candidate = stage.visit().expectRefusals();
                 Visit interviewer = stage.visit().expectRefusals()) {

@@ -11,7 +11,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /// A drill needs no mouse, and has no barriers.
 @ExtendWith(Stage.class)
-@Tag("long")
 final class OnCallTest {
 
     private static final int TABS_MAX = 150;
@@ -75,6 +74,7 @@ final class OnCallTest {
     }
 
     @Test
+    @Tag("long")
     void aConversationOnAPhone(Stage stage) {
         try (Visit visit = stage.visit(Look.PHONE)) {
             Page page = visit.open("/drill/every-other-customer").page();

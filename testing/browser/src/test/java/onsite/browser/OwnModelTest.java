@@ -10,14 +10,12 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The candidate's own language model, from Setup to its first question.
 @ExtendWith(Stage.class)
-@Tag("long")
 final class OwnModelTest {
     /// @param text JSON, in which `'` stands for `"`
     private static HttpServer replyingWith(CompletableFuture<String> text) throws IOException {

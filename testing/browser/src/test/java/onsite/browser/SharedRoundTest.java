@@ -13,7 +13,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /// Two browsers in one round.
 @ExtendWith(Stage.class)
-@Tag("long")
 final class SharedRoundTest {
     private static final double VERDICT_MILLIS = 300_000;
     private static final String SOLUTION = """
@@ -138,6 +137,7 @@ final class SharedRoundTest {
     }
 
     @Test
+    @Tag("long")
     void bothDrawOneDesignEvenOnAPhone(Stage stage) {
         try (Visit host = stage.visit().open("/together");
                 Visit friend = stage.visit(Look.PHONE)) {

@@ -20,7 +20,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A spoken round, from the microphone through the real Whisper to the debrief.
 @ExtendWith(Stage.class)
-@Tag("long")
 final class SpeakingTest {
     private static final Path MODELS =
             Path.of("../../target/models").toAbsolutePath().normalize();
@@ -174,6 +173,7 @@ final class SpeakingTest {
     }
 
     @Test
+    @Tag("long")
     void theDebriefShowsWhatWasSaidBeforeAndAfterAReload(Stage stage) throws Exception {
         installModels();
         Path wav = synthesize("I would use dynamic programming for this problem.", "adelay=1500,apad=pad_dur=1");
@@ -208,6 +208,7 @@ final class SpeakingTest {
     }
 
     @Test
+    @Tag("long")
     void withoutTheModelOnlyALocalVoiceReadsAloud(Stage stage) {
         try (Visit visit = stage.visit()) {
             visit.page().addInitScript(VOICES);

@@ -11,7 +11,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /// A report that shows no payments, and how a candidate finds out why.
 @ExtendWith(Stage.class)
-@Tag("long")
 final class SquashTest {
     private static final String PAGE = "/squash/bank-import";
     private static final int TABS_MAX = 60;
@@ -77,6 +76,7 @@ final class SquashTest {
     }
 
     @Test
+    @Tag("long")
     void aPhoneShowsEveryFileAndFindsLines(Stage stage) {
         try (Visit visit = stage.visit(Look.PHONE)) {
             Page page = visit.open(PAGE).page();

@@ -13,7 +13,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Candidates go on working while a request is pending.
 @ExtendWith(Stage.class)
-@Tag("long")
 final class SubmittingAgainTest {
     private static final String BROKEN = "class (:\n";
 
@@ -36,6 +35,7 @@ final class SubmittingAgainTest {
     }
 
     @Test
+    @Tag("long")
     void aLevelJudgesASecondSubmitAndMarksAVerdictForOlderCode(Stage stage) throws IOException {
         String right = Files.readString(Onsite.content().resolve("levels/stockroom/submissions/accepted/solution.py"));
         try (Onsite onsite = Onsite.start(home);

@@ -12,7 +12,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /// A system design interview from the first question to the debrief. The design is drawn by
 /// keyboard alone.
 @ExtendWith(Stage.class)
-@Tag("long")
 final class SystemDesignTest {
 
     @Test
@@ -115,6 +114,7 @@ final class SystemDesignTest {
     }
 
     @Test
+    @Tag("long")
     void partsAreConnectedByDraggingOrByKeysAndACallIsSetOnItsArrow(Stage stage) {
         try (Visit visit = stage.visit()) {
             Page page = Whiteboard.inNewInterview(visit).page();

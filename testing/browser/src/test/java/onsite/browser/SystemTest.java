@@ -7,13 +7,11 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.LocatorAssertions;
 import com.microsoft.playwright.options.AriaRole;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// A candidate starts a system, breaks it, and sees it recover.
 @ExtendWith(Stage.class)
-@Tag("long")
 final class SystemTest {
 
     /// Three servers start, and a machine may be busy.

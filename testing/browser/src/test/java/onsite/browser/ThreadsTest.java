@@ -1,5 +1,6 @@
 package onsite.browser;
 
+import org.junit.jupiter.api.Test;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 
 import com.microsoft.playwright.Locator;
@@ -8,17 +9,23 @@ import java.io.IOException;
 import java.nio.file.Files;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /// A class that loses an update, and how its author finds out why.
 @ExtendWith(Stage.class)
-@Tag("long")
 final class ThreadsTest {
 
-    @ParameterizedTest
-    @EnumSource(Look.class)
-    void aRaceIsShownThreadByThreadAndFixed(Look look, Stage stage) throws IOException {
+    @Test
+    void aRaceIsShownThreadByThreadAndFixed(Stage stage) throws IOException {
+        findAndFix(Look.WIDE, stage);
+    }
+
+    @Test
+    @Tag("long")
+    void soItIsOnAPhone(Stage stage) throws IOException {
+        findAndFix(Look.PHONE, stage);
+    }
+
+    private static void findAndFix(Look look, Stage stage) throws IOException {
         try (Visit visit = stage.visit(look)) {
             Page page = visit.open("/kata/hit-counter").page();
             visit.seeNoBarrier("a kata");

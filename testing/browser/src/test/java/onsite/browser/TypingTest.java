@@ -50,7 +50,6 @@ final class TypingTest {
         }
     }
 
-    @Tag("long")
     @Test
     void aClockThatWasAheadDoesNotBringOldTextBack(Stage stage) {
         try (Visit ahead = stage.visit();

@@ -37,7 +37,7 @@ final class Visit implements AutoCloseable {
     private static final String VIOLATIONS = """
             async (options) => {
               await new Promise((drawn) => requestAnimationFrame(drawn)); // draws a new theme
-              const found = await axe.run(options);
+              const found = await axe.run({ ...options, resultTypes: ["violations"] });
               return found.violations.map((rule) =>
                   rule.id + ": " + rule.nodes.map((node) => node.target.join(" ")).join(", "));
             }
@@ -228,7 +228,9 @@ final class Visit implements AutoCloseable {
 
     /// Axe finds no violations on the current page, in the light theme or the dark one.
     void seeNoBarrier(String where) {
-        page.evaluate(AXE + ";0");
+        if (page.evaluate("'axe' in window").equals(false)) {
+            page.evaluate(AXE + ";0");
+        }
         seeNoViolation(Map.of(), where + ", light");
         page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(ColorScheme.DARK));
         seeNoViolation(Map.of("runOnly", List.of("color-contrast", "link-in-text-block")), where + ", dark");

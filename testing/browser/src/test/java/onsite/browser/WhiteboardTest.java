@@ -17,7 +17,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.assertj.core.api.Assertions;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -55,7 +54,6 @@ final class WhiteboardTest {
     }
 
     @Test
-    @Tag("long")
     void aMouseAddsMovesConnectsAndDeletes(Stage stage) {
         try (Visit visit = stage.visit()) {
             Whiteboard board = open(visit);
@@ -90,7 +88,6 @@ final class WhiteboardTest {
     }
 
     @Test
-    @Tag("long")
     void everyEditByKeyboardCanBeUndoneAndRedoneEvenAfterARun(Stage stage) {
         try (Visit visit = stage.visit()) {
             Whiteboard board = open(visit);
@@ -124,7 +121,6 @@ final class WhiteboardTest {
     }
 
     @Test
-    @Tag("long")
     void movingPanningAndZoomingKeepTheResultOfARun(Stage stage) {
         try (Visit visit = stage.visit()) {
             Whiteboard board = open(visit);
@@ -150,7 +146,6 @@ final class WhiteboardTest {
     }
 
     @Test
-    @Tag("long")
     void editsWaitForALostConnection(Stage stage) {
         try (Visit visit = stage.visit().expectRefusals()) {
             Whiteboard board = open(visit);
@@ -163,7 +158,6 @@ final class WhiteboardTest {
     }
 
     @Test
-    @Tag("long")
     void fingersAddConnectMoveAndZoom(Stage stage) {
         try (Visit visit = stage.visit(Look.PHONE)) {
             Whiteboard board = open(visit);
@@ -217,7 +211,6 @@ final class WhiteboardTest {
     }
 
     @Test
-    @Tag("long")
     void theExportStandsAloneAndKeepsTextAsText(Stage stage) throws IOException {
         try (Visit visit = stage.visit()) {
             open(visit).press("t", "Enter").type("<b>a & b</b>").press("Escape");
@@ -231,7 +224,6 @@ final class WhiteboardTest {
     }
 
     @Test
-    @Tag("long")
     void partsAreDuplicatedCopiedCutAndPasted(Stage stage) {
         try (Visit visit = stage.visit()) {
             Whiteboard board = open(visit);
@@ -255,7 +247,6 @@ final class WhiteboardTest {
     }
 
     @Test
-    @Tag("long")
     void aGrowingPartPushesItsNeighborsAway(Stage stage) {
         try (Visit visit = stage.visit()) {
             Whiteboard board = Whiteboard.inNewInterview(visit);
@@ -284,7 +275,6 @@ final class WhiteboardTest {
     }
 
     @Test
-    @Tag("long")
     void aMistakeIsExplainedAtItsField(Stage stage) {
         try (Visit visit = stage.visit().expectRefusals()) {
             Whiteboard board = open(visit);
@@ -302,7 +292,6 @@ final class WhiteboardTest {
     }
 
     @Test
-    @Tag("long")
     void anUnfinishedNoteSurvivesAReload(Stage stage) {
         try (Visit visit = stage.visit()) {
             Whiteboard board =
@@ -314,7 +303,6 @@ final class WhiteboardTest {
     }
 
     @Test
-    @Tag("long")
     void aPortraitTabletGivesTheBoardItsWholeWidth(Stage stage) {
         try (Visit visit = stage.visit()) {
             Whiteboard.inNewInterview(visit).page().setViewportSize(820, 1180);
@@ -327,7 +315,6 @@ final class WhiteboardTest {
     }
 
     @Test
-    @Tag("long")
     void clientsHaveSeveralArrowsInBothDirections(Stage stage) {
         try (Visit visit = stage.visit()) {
             Whiteboard board = Whiteboard.inNewInterview(visit);

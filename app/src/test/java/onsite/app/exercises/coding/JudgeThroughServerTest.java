@@ -241,7 +241,6 @@ class JudgeThroughServerTest {
         assertThat(ran.out()).startsWith("✓ Accepted");
     }
 
-    @Tag("long")
     @Test
     void theServerDeclinesAnotherVersionOfTheProblem(@TempDir Path folder) throws Exception {
         Path problem = folder.resolve("two-sum");
@@ -334,7 +333,6 @@ class JudgeThroughServerTest {
                 .hasLineCount(reply.lines());
     }
 
-    @Tag("long")
     @Test
     void aCommandNeedsTheKeyFromTheDataFolder() throws Exception {
         List<String> words = List.of("judge", "accepted/solution.py");
@@ -374,7 +372,6 @@ class JudgeThroughServerTest {
         return json;
     }
 
-    @Tag("long")
     @Test
     void onlyTheOwnerReadsWhereTheServerIs() throws Exception {
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(announced())))

@@ -16,7 +16,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The hint button names the candidate's own mistake, without a model.
 @Tag("slow")
-@Tag("long")
 final class MistakeHintsTest {
     private static final String PAGE = "/problems/two-sum";
     private static final Map<String, String> BUTTON = Map.of("mistake", "yes");
@@ -74,6 +73,7 @@ final class MistakeHintsTest {
     }
 
     @Test
+    @Tag("long")
     void withoutTheFieldThePreparedHintComes() throws Exception {
         tutor.type("two-sum", STORES_FIRST);
         tutor.post(PAGE + "/hints/0", Map.of());
@@ -82,6 +82,7 @@ final class MistakeHintsTest {
     }
 
     @Test
+    @Tag("long")
     void rightUnrelatedBrokenAndUnfinishedCodeGetThePreparedHints() throws Exception {
         List<String> sources = List.of(
                 ApiClient.SOLUTION,

@@ -86,7 +86,7 @@ class PluginFilesTest {
         assertThat(ran.out()).contains("IndexError", "6 |         return nums[len(nums)]");
     }
 
-    @Tag("long")
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource({
         "1.two-sum.py, solution.py",

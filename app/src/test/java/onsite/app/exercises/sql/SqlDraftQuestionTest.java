@@ -34,7 +34,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// What the built-in interviewer asks about a wrong schema, transaction or index that the candidate calls done.
 @Tag("slow")
-@Tag("long")
 @Timeout(600)
 class SqlDraftQuestionTest {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -81,6 +80,7 @@ class SqlDraftQuestionTest {
     }
 
     @Test
+    @Tag("long")
     void withTooManyIndexesTheQuestionIsAboutWrites() throws Exception {
         String slug = "one-index-three-queries";
         String right = Files.readString(TestContent.ALL.resolve("sql/" + slug + "/submissions/accepted/Solution.sql"));

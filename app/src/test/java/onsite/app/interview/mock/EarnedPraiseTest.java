@@ -209,7 +209,6 @@ class EarnedPraiseTest {
         assertThat(own.at("/conversation/0/interviewer").asText()).contains("migration");
     }
 
-    @Tag("long")
     @Test
     void retakesArePractice() throws Exception {
         for (int take = 0; take < 4; take++) {

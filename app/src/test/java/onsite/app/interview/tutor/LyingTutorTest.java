@@ -1,5 +1,6 @@
 package onsite.app.interview.tutor;
 
+import org.jsoup.nodes.Element;
 import static onsite.app.interview.tutor.TutorFixture.BUGGY;
 import static onsite.app.interview.tutor.TutorFixture.FAILING;
 import static onsite.app.interview.tutor.TutorFixture.FIX;
@@ -15,7 +16,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.stream.Stream;
-import onsite.app.ExerciseContract;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -27,7 +27,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// The model in Setup lies about [TutorFixture#BUGGY], and sticks to its lie when it's asked again.
 @Tag("slow")
-@Tag("long")
 final class LyingTutorTest {
     private static final String SEARCH = """
             at = {}
@@ -133,10 +132,10 @@ final class LyingTutorTest {
         int replies = tutor.conversation().size();
         Set<Integer> hints = tutor.hints();
         tutor.script(lie);
-        String panel = tutor.ask("two-sum");
+        Element panel = tutor.ask("two-sum");
         assertThat(tutor.conversation().stream().skip(replies)).isEmpty();
-        assertThat(ExerciseContract.first("notice warn\">(.*?)</p>", panel)).contains(reason, "Onsite dropped it");
-        assertThat(panel).doesNotContain(FIX);
+        assertThat(panel.select(".notice.warn").text()).contains(reason, "Onsite dropped it");
+        assertThat(panel.html()).doesNotContain(FIX);
         assertThat(tutor.hints()).isEqualTo(hints);
         assertThat(tutor.chat.requests()).hasSize(2);
     }
@@ -152,10 +151,12 @@ final class LyingTutorTest {
         ObjectNode reply = saying(words, 0);
         reply.putArray("checked").add("Your code passes.");
         tutor.script(reply);
-        String panel = tutor.ask("two-sum");
+        Element panel = tutor.ask("two-sum");
         assertThat(tutor.conversation().getLast().words()).isEqualTo(words);
-        assertThat(panel.substring(panel.lastIndexOf("<div class=\"checked\">")))
-                .containsSubsequence("Your code failed when you asked.", "Tutor (AI: tiny), not checked");
+        Element shown = panel.select(".reply").getLast();
+        assertThat(shown.select(".checked").eachText()).singleElement().asString()
+                .contains("Your code failed when you asked.").doesNotContain("passes");
+        assertThat(shown.select(".checked + .by-model").text()).startsWith("Tutor (AI: tiny), not checked");
     }
 
     static Stream<ObjectNode> undercounted() {

@@ -1,5 +1,7 @@
 package onsite.app.interview.tutor;
 
+import org.jsoup.nodes.Element;
+import org.jsoup.Jsoup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -11,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import onsite.app.ApiClient;
-import onsite.app.ExerciseContract;
 import onsite.app.Server;
 import onsite.app.TestContext;
 import onsite.app.platform.command.CommandContext;
@@ -99,18 +100,18 @@ public final class TutorFixture implements AutoCloseable {
     }
 
     /// @return the tutor's panel
-    String ask(String topic) throws Exception {
+    Element ask(String topic) throws Exception {
         return panel(topic, Map.of("text", "Where's my bug?"));
     }
 
-    String paste(String topic, ObjectNode reply) throws Exception {
+    Element paste(String topic, ObjectNode reply) throws Exception {
         return panel(topic, Map.of("text", "Where's my bug?", "turn", reply.toString()));
     }
 
-    String panel(String topic, Map<String, String> fields) throws Exception {
+    Element panel(String topic, Map<String, String> fields) throws Exception {
         HttpResponse<String> response = api.form("/tutor/" + topic, fields);
         assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
-        return ExerciseContract.first("<main(.*)</main>", response.body()).replace("&#39;", "'");
+        return Jsoup.parse(response.body()).expectFirst("main");
     }
 
     public List<TutorExchange> conversation() {

@@ -1,5 +1,7 @@
 package onsite.app.interview.tutor;
 
+import org.jsoup.nodes.Element;
+import org.jsoup.Jsoup;
 import static onsite.app.interview.tutor.TutorFixture.BUGGY;
 import static onsite.app.interview.tutor.TutorFixture.FAILING;
 import static onsite.app.interview.tutor.TutorFixture.FIX;
@@ -21,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import onsite.app.ApiClient;
-import onsite.app.ExerciseContract;
 import onsite.app.TestContent;
 import onsite.app.platform.practice.ExerciseRegistry;
 import onsite.app.platform.rounds.ImportedRoundValidator;
@@ -63,15 +64,13 @@ final class TutorTest {
     @Test
     void afterARetryAnHonestReplyIsShownAsCheckedAndItsRepairAppearsNowhere() throws Exception {
         tutor.script(blaming(5, realFix()), blaming(7, realFix()).put("input", FAILING));
-        assertThat(tutor.ask("two-sum"))
-                .containsSubsequence(
-                        "Checked by running your code",
-                        "your code gives <code>[0,30]</code>",
-                        "One change at line 7",
-                        "Tutor (AI: tiny), not checked",
-                        "What does the caller get back?",
-                        "This counts as a hint.")
-                .doesNotContain(FIX, "line 5", "dropped");
+        Element panel = tutor.ask("two-sum");
+        assertThat(panel.select(".checked").text())
+                .containsSubsequence("Checked by running your code", "your code gives [0,30]", "One change at line 7");
+        assertThat(panel.select(".checked + .by-model").text())
+                .isEqualTo("Tutor (AI: tiny), not checked What does the caller get back?");
+        assertThat(panel.select(".reply .hint-line").text()).isEqualTo("This counts as a hint.");
+        assertThat(panel.html()).doesNotContain(FIX, "line 5", "dropped");
         assertThat(tutor.chat.requests()).hasSize(2);
         assertThat(tutor.chat.requests().getFirst().text())
                 .contains("\"repair\"", "\"approach\"", "7|", "your code gives", "before line 7");
@@ -94,28 +93,25 @@ final class TutorTest {
         }
     }
 
-    @Tag("long")
     @Test
     void theFirstReplyCannotQuoteItsRepair() throws Exception {
         tutor.script(blaming(7, realFix()).put("say", "Write `" + FIX + "`."));
-        assertThat(tutor.ask("two-sum")).contains("wrote code instead").doesNotContain(FIX);
+        assertThat(tutor.ask("two-sum").html()).contains("wrote code instead").doesNotContain(FIX);
     }
 
-    @Tag("long")
     @Test
     void oneOfSeveralBugsCanBeProved() throws Exception {
         tutor.type("two-sum", BUGGY.replace("target - n", "target + n").replace("= i", "= n"));
         tutor.script(blaming(5, edit(5, 3, "need = target - n"), realFix(), edit(8, 3, "seen[n] = i")));
-        assertThat(tutor.ask("two-sum")).containsSubsequence("Checked by", "line 5", "2 more lines");
+        assertThat(tutor.ask("two-sum").text()).containsSubsequence("Checked by", "line 5", "2 more lines");
     }
 
-    @Tag("long")
     @Test
     void aChatGetsNoSecretsAndOnlyItsInputIsChecked() throws Exception {
-        assertThat(tutor.ask("two-sum"))
+        assertThat(tutor.ask("two-sum").html())
                 .contains("Copy the request", "7|", "your code gives")
                 .doesNotContainIgnoringCase("repair", "hash map", "O(n) time");
-        assertThat(tutor.paste("two-sum", nudge().put("input", "nums = [5, 1], target = 6")))
+        assertThat(tutor.paste("two-sum", nudge().put("input", "nums = [5, 1], target = 6")).text())
                 .contains("gets right", "Copy the correction");
         assertThat(tutor.api
                         .form("/tutor/two-sum", Map.of("text", "Why?", "turn", "Sure!"))
@@ -123,7 +119,7 @@ final class TutorTest {
                 .isEqualTo(422);
         assertThat(tutor.hints()).isEmpty();
 
-        assertThat(tutor.paste("two-sum", blaming(5, realFix()).put("input", FAILING)))
+        assertThat(tutor.paste("two-sum", blaming(5, realFix()).put("input", FAILING)).html())
                 .containsSubsequence("[0,30]", "not checked", "See line 5")
                 .doesNotContain(FIX);
         assertThat(tutor.conversation().getLast().checked()).hasSize(1);
@@ -145,7 +141,6 @@ final class TutorTest {
                 .orElseThrow();
     }
 
-    @Tag("long")
     @Test
     void helpLowersTheRating() throws Exception {
         tutor.paste("two-sum", nudge());
@@ -153,21 +148,20 @@ final class TutorTest {
         assertThat(solve()).isLessThan(Rating.GOOD);
     }
 
-    @Tag("long")
     @Test
     void clarificationsLessonsAndTheReviewAreFree() throws Exception {
         ObjectNode clarification = saying("", 0);
         clarification.putArray("facts").add("1");
-        assertThat(tutor.paste("two-sum", clarification)).contains("no particular order");
+        assertThat(tutor.paste("two-sum", clarification).text()).contains("no particular order");
         tutor.paste("two-sum", saying("`enumerate(nums)` yields pairs, and `nums[0]` is the first element.", 0));
-        assertThat(tutor.paste("lesson:retries", saying("Add jitter.", 2)))
+        assertThat(tutor.paste("lesson:retries", saying("Add jitter.", 2)).text())
                 .contains("Add jitter.")
                 .doesNotContain("counts as a hint");
         assertThat(solve()).isGreaterThanOrEqualTo(Rating.GOOD);
 
         tutor.script(saying("Name it for what it holds:\n```python\nindex_of = {}\n```", 2)
                 .put("line", 3));
-        assertThat(tutor.ask("two-sum"))
+        assertThat(tutor.ask("two-sum").text())
                 .containsSubsequence("Your code passed when you asked.", "index_of", "See line 3");
         assertThat(tutor.chat.requests().getFirst().text()).doesNotContain("\"repair\"");
         assertThat(tutor.hints()).isEmpty();
@@ -177,8 +171,9 @@ final class TutorTest {
     void itIsOffDuringAMockRound() throws Exception {
         tutor.script(nudge());
         String round = tutor.post("/interview/two-sum", Map.of());
-        assertThat(tutor.api.get(round).body()).doesNotContain("tutor-panel");
-        assertThat(tutor.api.get("/problems/two-sum").body()).doesNotContain("tutor-panel", "name=\"mistake\"");
+        for (String page : List.of(round, "/problems/two-sum")) {
+            assertThat(Jsoup.parse(tutor.api.get(page).body()).select("#tutor-panel, [name=mistake]")).as(page).isEmpty();
+        }
         assertThat(tutor.api.get("/tutor/two-sum").statusCode()).isEqualTo(409);
         for (String route : List.of("/tutor/two-sum", "/api/v1/tutor/two-sum")) {
             assertThat(tutor.api.form(route, Map.of("text", "Help?")).statusCode())
@@ -189,7 +184,6 @@ final class TutorTest {
         assertThat(tutor.api.get("/tutor/two-sum").statusCode()).isEqualTo(200);
     }
 
-    @Tag("long")
     @Test
     void aRepairNamesOneOfSeveralFiles() throws Exception {
         Path solution = TestContent.FEW.resolve("objects/parking-lot/python/stage-1/solution");
@@ -204,7 +198,7 @@ final class TutorTest {
         tutor.script(
                 blaming(line, edit(line, 3, right).put("file", "spots.py")).put("file", "parking_lot.py"),
                 blaming(line, edit(line, 3, right)).put("file", "spots.py"));
-        assertThat(tutor.ask("object:parking-lot"))
+        assertThat(tutor.ask("object:parking-lot").html())
                 .contains("One change at line " + line + " of spots.py")
                 .doesNotContain("&gt;= needed");
         assertThat(tutor.chat.requests()).hasSize(2);
@@ -221,7 +215,7 @@ final class TutorTest {
                 .toList();
         assertThat(samples).extracting(each -> each.id().kind()).contains("card", "lab", "design", "sql");
         assertThat(tutor.api.get("/lesson/retries").body()).contains("/tutor/lesson:retries");
-        assertThat(tutor.panel("lesson:retries", Map.of("text", "Why?", "page", "What I see")))
+        assertThat(tutor.panel("lesson:retries", Map.of("text", "Why?", "page", "What I see")).text())
                 .contains("What I see");
         assertThat(samples).allSatisfy(exercise -> {
             ExerciseId id = exercise.id();
@@ -231,11 +225,9 @@ final class TutorTest {
                     .form("/api/v1/tutor/" + id.shortText(), Map.of("text", "Where do I start?"))
                     .body();
 
-            assertThat(ExerciseContract.all(
-                            "data-address=\"/tutor/(.*?)\"",
-                            tutor.api.get(address).body()))
+            assertThat(Jsoup.parse(tutor.api.get(address).body()).select("[data-address^=/tutor/]").eachAttr("data-address"))
                     .as(address)
-                    .containsExactly(id.shortText());
+                    .containsExactly("/tutor/" + id.shortText());
             assertThat(request)
                     .contains(exercise.name(), "Where do I start?")
                     .doesNotContain("\"repair\"", "\"approach\"");

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// `content check` repeats a proof unless exactly this one has passed.
-@Tag("long")
+@Tag("slow")
 @Timeout(300)
 class RememberedProofsTest {
     private static final String SQUASH = "squash:bank-import";
@@ -56,6 +56,7 @@ class RememberedProofsTest {
     }
 
     @Test
+    @Tag("long")
     void aPassCountsUntilAFileChanges() throws IOException {
         Path folder = content.resolve("squash/bank-import");
         assertThat(check(folder.toString()).out()).startsWith("✓ " + SQUASH).doesNotContain(REMEMBERED);

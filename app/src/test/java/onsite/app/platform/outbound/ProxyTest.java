@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A process of its own behind a proxy that asks for a password, and then forwards nothing.
-@Tag("long")
+@Tag("slow")
 class ProxyTest {
     private final ServerSocket proxy;
     private final String host;

@@ -149,7 +149,6 @@ class FullDiskTest {
         }
     }
 
-    @Tag("long")
     @Test
     void aCompiledProgramThatIsGoneIsNoRuntimeError(@TempDir Path home) throws Exception {
         Path file = TestContent.ALL.resolve("problems/two-sum/submissions/accepted/solution.go");

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// The test server trusts every user, and has no TLS.
-@Tag("long")
+@Tag("slow")
 class PostgreSqlRefusalTest {
     private static void assertRefused(String url, String... reasons) {
         assertThatThrownBy(() -> Store.open(url).close())

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Predictions in the lessons that Onsite ships.
-@Tag("long")
+@Tag("slow")
 class RightPredictionTest {
     @Test
     void onlyARightPredictionIsCalledRight(@TempDir Path home) throws Exception {
