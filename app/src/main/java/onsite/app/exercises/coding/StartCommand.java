@@ -95,8 +95,8 @@ public final class StartCommand implements Runnable {
     }
 
     private BadInputException unknown() {
-        return new BadInputException(
-                "Onsite has no starter code for " + slug + ". To search all exercises, run ./onsite problems WORDS.");
+        return new BadInputException("Onsite has no starter code for " + slug + ". Some exercises, such as katas, only"
+                + " start in the browser. To check the name, run ./onsite problems WORDS.");
     }
 
     private void start(Problem problem, Language spoken) {
