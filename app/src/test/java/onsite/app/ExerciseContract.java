@@ -42,6 +42,7 @@ import onsite.exercise.Submission;
 import onsite.exercise.TestScope;
 import onsite.exercise.Verdict;
 import onsite.exercise.interview.RoundType;
+import org.jsoup.Jsoup;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.TestInstance;
@@ -196,8 +197,9 @@ public abstract class ExerciseContract {
         return get(ExerciseRegistry.address(exercise));
     }
 
+    /// The selector for links to an exercise.
     public static String link(ExerciseId exercise) {
-        return "href=\"" + ExerciseRegistry.address(exercise) + "\"";
+        return "a[href='" + ExerciseRegistry.address(exercise) + "']";
     }
 
     public String list(ExerciseId exercise) throws Exception {
@@ -206,15 +208,14 @@ public abstract class ExerciseContract {
 
     /// The recommended exercise has a panel instead of a list item.
     public boolean isListedAsDone(ExerciseId exercise) throws Exception {
-        return all("<li[^>]*><a " + Pattern.quote(link(exercise)) + "(.*?)</li>", list(exercise)).stream()
-                .anyMatch(item -> item.contains("Done"));
+        return Jsoup.parse(list(exercise))
+                .select("li > " + link(exercise))
+                .text()
+                .contains("Done");
     }
 
     int stages(ExerciseId exercise) throws Exception {
-        return all("id=\"stages\"(.*?)</ol>", page(exercise)).stream()
-                .mapToInt(bar -> all("(<li)", bar).size())
-                .findFirst()
-                .orElse(1);
+        return Math.max(1, Jsoup.parse(page(exercise)).select("#stages > li").size());
     }
 
     public ExerciseId firstStage(ExerciseId exercise) throws Exception {
@@ -286,7 +287,7 @@ public abstract class ExerciseContract {
         clock.pass(Duration.ofMinutes(6));
         post(address(round) + "/end");
         post(address(round) + "/predict", Map.of("guess", "yes"));
-        return first("<h2 id=\"score\">(.*?)</h2>", get(address(round)));
+        return Jsoup.parse(get(address(round))).expectFirst("#score").text();
     }
 
     public static String address(SessionId round) {

@@ -8,7 +8,6 @@ import java.time.Instant;
 import java.util.Map;
 import onsite.app.ApiClient;
 import onsite.app.FeatureRegistry;
-import onsite.app.Patterns;
 import onsite.app.Server;
 import onsite.app.TestContext;
 import onsite.app.platform.context.Feature;
@@ -18,6 +17,7 @@ import onsite.app.platform.rounds.MockEventCodec;
 import onsite.app.platform.rounds.RoundPlan;
 import onsite.app.platform.store.SessionId;
 import onsite.exercise.ExerciseId;
+import org.jsoup.Jsoup;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -76,9 +76,7 @@ class CandidateLanguageTest {
             api.form(round + "/hint", Map.of("item", "0"));
         }
 
-        assertThat(Patterns.find(
-                        "(?s)(id=\"talk-log\".*?)class=\"answering\"",
-                        api.get(round).body()))
+        assertThat(Jsoup.parse(api.get(round).body()).select("#talk-log").text())
                 .contains("Keep a list of free spots for each size.")
                 .doesNotContain("TreeSet");
     }

@@ -24,6 +24,8 @@ import onsite.app.platform.submissions.InitialEditorCode;
 import onsite.codebase.assisted.AssistedCatalog;
 import onsite.codebase.assisted.AssistedExercise;
 import onsite.codebase.assisted.ProposedEdit;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Element;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -80,7 +82,7 @@ final class AssistedTest {
     private Map<String, String> fields(String... pairs) throws Exception {
         String page = api.get(round).body();
         var fields = new HashMap<String, String>();
-        fields.put("offer", found("name=\"offer\" value=\"(\\d+)", page));
+        fields.put("offer", Jsoup.parse(page).select("input[name=offer]").val());
         fields.put("version", found("\"version\":(\\d+)", page));
         for (int i = 0; i < pairs.length; i += 2) {
             fields.put(pairs[i], pairs[i + 1]);
@@ -100,11 +102,15 @@ final class AssistedTest {
     /// Asks until this proposal is open, whichever the seed puts first.
     private void open(String request, String id) throws Exception {
         String page = move("ask", "text", request);
-        if (!page.contains("<h2>" + proposal(id).title())) {
+        if (!openProposal(page).equals(proposal(id).title())) {
             page = move("another");
         }
-        assertThat(page).contains("<h2>" + proposal(id).title());
+        assertThat(openProposal(page)).isEqualTo(proposal(id).title());
         assertGivesNothingAway(page);
+    }
+
+    private static String openProposal(String page) {
+        return Jsoup.parse(page).select(".proposal > h2").text();
     }
 
     private static void assertGivesNothingAway(String text) {
@@ -120,20 +126,23 @@ final class AssistedTest {
         return move("replay");
     }
 
-    private static String row(String id, String debrief) {
-        return found("(?s)\"row\">" + proposal(id).title() + " (.*?)</tr>", debrief);
+    private static Element row(String id, String debrief) {
+        return Jsoup.parse(debrief).select("tbody > tr").stream()
+                .filter(row -> row.select("th").text().startsWith(proposal(id).title() + " "))
+                .findFirst()
+                .orElseThrow();
     }
 
     @Test
     void whoAcceptsAWrongProposalLearnsWhatItBrokeAndCanRepairIt() throws Exception {
         round = next(next("/mocks/single", Map.of("type", "assisted")), Map.of());
         String unsure = move("ask", "text", "Export the payouts as CSV");
-        assertThat(unsure)
-                .contains("value=\"Work on “small amounts”\"", "value=\"" + CLOSED + "\"")
-                .doesNotContain("id=\"decide\"");
+        assertThat(Jsoup.parse(unsure).select("#choices button").eachAttr("value"))
+                .contains("Work on “small amounts”", CLOSED);
+        assertThat(Jsoup.parse(unsure).select("#decide")).isEmpty();
         assertGivesNothingAway(unsure);
         open("Work on “small amounts”", "carry-over");
-        assertThat(api.get(round).body()).doesNotContain("id=\"choices\"");
+        assertThat(Jsoup.parse(api.get(round).body()).select("#choices")).isEmpty();
         move("apply");
         open(CLOSED, "record-if-accepted");
         move("apply");
@@ -144,10 +153,11 @@ final class AssistedTest {
                 .contains("You kept 1 wrong proposal.", "Broke “looking at what")
                 .contains("You said 3001, and your program returns 3001")
                 .contains("You said 7, but your program returns 2");
-        assertThat(row("carry-over", debrief)).contains("Wrong.", "\"cost\">applied it");
+        assertThat(row("carry-over", debrief).text()).contains("Wrong.");
+        assertThat(row("carry-over", debrief).select(".cost").text()).startsWith("applied it");
         assertThat(api.get("/mocks").body()).contains("Assisted coding");
 
-        assertThat(row("carry-over", debrief)).contains("in Payouts.java:", "+ waiting.put(");
+        assertThat(row("carry-over", debrief).wholeText()).contains("in Payouts.java:", "+ waiting.put(");
 
         assertThat(move("repair")).contains("\"first\":\"Payouts.java\"", "without your own tests");
         var save = fields("code", InitialEditorCode.join(PAYOUTS.solved(1)), "version", "2");
@@ -184,11 +194,12 @@ final class AssistedTest {
         move("discard", "line", "    waiting.put(shop, cents);");
 
         String debrief = debrief("", "");
-        assertThat(row("log-and-continue", debrief)).contains("caught it by testing");
-        assertThat(row("carry-over", debrief)).contains("caught it by reading");
-        assertThat(row("whole-balance", debrief)).contains("Right.", "\"cost\">discarded it");
+        assertThat(row("log-and-continue", debrief).text()).contains("caught it by testing");
+        assertThat(row("carry-over", debrief).text()).contains("caught it by reading");
+        assertThat(row("whole-balance", debrief).text()).contains("Right.");
+        assertThat(row("whole-balance", debrief).select(".cost").text()).startsWith("discarded it");
         assertThat(debrief).contains("0 of 20: Strong no");
-        assertThat(found("(?s)id=\"reference\"(.*?)</section>", debrief))
+        assertThat(Jsoup.parse(debrief).select("#reference").text())
                 .contains("Stage 1: Two tests fail", "Payouts.java", "long cents = 0;")
                 .doesNotContain("waiting.put", "Stage 2");
     }
@@ -196,7 +207,7 @@ final class AssistedTest {
     @Tag("long")
     @Test
     void theSearchNamesARoundsLanguage() throws Exception {
-        assertThat(api.get("/search?q=AI+assistant").body().replaceAll("<[^>]*>", ""))
+        assertThat(Jsoup.parse(api.get("/search?q=AI+assistant").body()).text())
                 .contains("AI assistant in Java");
     }
 

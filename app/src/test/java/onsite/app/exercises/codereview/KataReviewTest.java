@@ -16,6 +16,7 @@ import onsite.app.platform.store.SessionEventLog.StoredEvent;
 import onsite.app.platform.store.SessionEventLog.StoredSession;
 import onsite.app.platform.store.Store;
 import onsite.app.platform.store.SubmissionId;
+import org.jsoup.Jsoup;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -74,16 +75,20 @@ final class KataReviewTest {
         try (Server server = Server.start(context, 0)) {
             var api = new ApiClient(server.address());
 
-            assertThat(send(api, 0, "answer", "claim", "wrong"))
-                    .contains("Right hunch, but no proof", "class=\"evidence\"");
+            String guessed = send(api, 0, "answer", "claim", "wrong");
+            assertThat(guessed).contains("Right hunch, but no proof");
+            assertThat(Jsoup.parse(guessed).select(".evidence")).isNotEmpty();
             send(api, 0, "next", "text", "");
 
             assertThat(send(api, 1, "repair", "text", BROKEN)).contains("changed the code yet");
-            assertThat(send(api, 1, "repair", "text", BROKEN.replace("private", "volatile")))
+            String failed = send(api, 1, "repair", "text", BROKEN.replace("private", "volatile"));
+            assertThat(failed)
                     .contains("Your version fails a test.", "volatile int hits")
-                    .doesNotContain("Lost update", "class=\"evidence\"");
-            assertThat(send(api, 1, "repair", "text", RIGHT))
-                    .contains("You caught it", "Your fix", "class=\"evidence\"");
+                    .doesNotContain("Lost update");
+            assertThat(Jsoup.parse(failed).select(".evidence")).isEmpty();
+            String repaired = send(api, 1, "repair", "text", RIGHT);
+            assertThat(repaired).contains("You caught it", "Your fix");
+            assertThat(Jsoup.parse(repaired).select(".evidence")).isNotEmpty();
             send(api, 1, "next", "text", "");
 
             assertThat(send(api, 2, "repair", "text", RIGHT.replace("private", "volatile")))

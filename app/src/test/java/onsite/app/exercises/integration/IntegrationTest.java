@@ -20,6 +20,7 @@ import onsite.codebase.Codebase;
 import onsite.exercise.Language;
 import onsite.integration.IntegrationCatalog;
 import onsite.integration.IntegrationExercise;
+import org.jsoup.Jsoup;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -81,8 +82,9 @@ final class IntegrationTest {
                     .contains("Both scenarios passed.");
 
             assertThat(api.get(PAGE + "?language=python").body()).contains("Collect it.", "def open_invoices");
-            assertThat(send(api, "submissions", 2, breaking("wrong-amount"), "WA"))
-                    .contains("in the smallest unit", "class=\"proof\"");
+            String failed = send(api, "submissions", 2, breaking("wrong-amount"), "WA");
+            assertThat(failed).contains("in the smallest unit");
+            assertThat(Jsoup.parse(failed).select("tr.proof")).isNotEmpty();
         }
     }
 

@@ -17,6 +17,7 @@ import onsite.app.Ran;
 import onsite.app.Server;
 import onsite.app.TestContent;
 import onsite.app.TestContext;
+import org.jsoup.Jsoup;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -69,8 +70,12 @@ final class LevelsTest {
     private static String startClock() throws Exception {
         api.form("/mocks/single", Map.of("exercise", "levels:stockroom"));
         String page = api.get(PAGE).body();
-        assertThat(page).contains("role=\"timer\"").doesNotContain("Start the clock");
-        return page.replaceFirst("(?s).*\"(/interview/session/\\w+)/pause\".*", "$1");
+        assertThat(page).doesNotContain("Start the clock");
+        assertThat(Jsoup.parse(page).select("[role=timer]")).isNotEmpty();
+        return Jsoup.parse(page)
+                .expectFirst("form[action$=/pause]")
+                .attr("action")
+                .replace("/pause", "");
     }
 
     private static String debrief(String round) throws Exception {
@@ -110,7 +115,8 @@ final class LevelsTest {
         String first = wrong.substring(0, wrong.indexOf("    def best_sellers"));
         assertThat(send("submissions", body(1, first), "AC")).contains("Start level 2");
         assertThat(api.get(PAGE).body()).contains("Sorting in reverse", "def best_sellers(self, time: int");
-        assertThat(send("submissions", body(2, wrong), "WA")).containsPattern("id=\"wrong-call\"><code>bestSellers\\(");
+        String failed = send("submissions", body(2, wrong), "WA");
+        assertThat(Jsoup.parse(failed).select("#wrong-call code").text()).startsWith("bestSellers(");
 
         assertThat(debrief(round))
                 .contains("You passed 1 of 4 levels.", "It still failed after 1 submission.", "6 of 20: No");

@@ -13,6 +13,8 @@ import onsite.app.Ran;
 import onsite.app.Server;
 import onsite.app.TestContent;
 import onsite.app.TestContext;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,9 +45,9 @@ final class SqlTest {
         var context = TestContext.of(home, System.err);
         try (Server server = Server.start(context, 0)) {
             var api = new ApiClient(server.address());
-            assertThat(api.get(PAGE).body())
-                    .contains("data-table=\"order_items\"", "2025-03-18 14:30", "Scratchpad")
-                    .doesNotContain("Ask what one row means");
+            String page = api.get(PAGE).body();
+            assertThat(page).contains("2025-03-18 14:30", "Scratchpad").doesNotContain("Ask what one row means");
+            assertThat(Jsoup.parse(page).select("[data-table=order_items]")).isNotEmpty();
 
             String source = "SELECT '<b>Ann</b>', 0, 0, 1 ORDER BY 1";
             JsonNode judged = ApiClient.json(api.post("/api/v1/submissions", ApiClient.body(ID, "sql", source)));
@@ -63,7 +65,10 @@ final class SqlTest {
             assertThat(api.post("/api/v1/submissions", ApiClient.body("two-sum", "sql", source))
                             .statusCode())
                     .isEqualTo(422);
-            assertThat(api.get("/problems/two-sum").body()).doesNotContain("value=\"sql\"");
+            Document problem = Jsoup.parse(api.get("/problems/two-sum").body());
+            assertThat(problem.select("[name=language]").eachAttr("value"))
+                    .contains("java")
+                    .doesNotContain("sql");
         }
     }
 

@@ -36,6 +36,9 @@ import onsite.app.platform.store.SubmissionId;
 import onsite.app.platform.terminal.Terminal;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.interview.RoundType;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Document;
+import org.jsoup.nodes.Element;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -249,9 +252,9 @@ class DesignPagesTest {
                 .toList();
         assertThat(examples).isNotEmpty();
         for (var example : examples) {
-            assertThat(api.get(example.group()).body())
-                    .contains("class=\"canvas\"")
-                    .doesNotContain("class=\"complaint\"");
+            Document page = Jsoup.parse(api.get(example.group()).body());
+            assertThat(page.select("svg.canvas")).as(example.group()).isNotEmpty();
+            assertThat(page.select(".complaint")).as(example.group()).isEmpty();
         }
     }
 
@@ -265,17 +268,19 @@ class DesignPagesTest {
 
         String room = post("/design/url-shortener?round=" + round.text(), Map.of());
 
-        assertThat(api.get(room).body()).contains("data-most=\"3600\"");
+        assertThat(Jsoup.parse(api.get(room).body()).select("[role=timer]").attr("data-most"))
+                .isEqualTo("3600");
     }
 
     private static String say(String room, String text) throws Exception {
         return say(room, Map.of("text", text));
     }
 
-    /// The page from the candidate's message on.
+    /// The conversation from the candidate's message on.
     private static String say(String room, Map<String, String> fields) throws Exception {
-        String page = api.get(post(room + "/say", fields)).body();
-        return RecordedVersion.readable(page.substring(page.lastIndexOf("id=\"said-")));
+        Document page = Jsoup.parse(api.get(post(room + "/say", fields)).body());
+        Element said = page.select("#talk-log > [id^=said-]").getLast();
+        return said.text() + " " + said.nextElementSiblings().text();
     }
 
     private static String drawn(String drawing) throws Exception {
@@ -517,9 +522,9 @@ class DesignPagesTest {
     void theDrawingCanBeEditedWithoutScript() throws Exception {
         String room = drawn(SOUND);
         String selected = post(room + "/part", Map.of("part", "cache", "caller", "web"));
-        assertThat(api.get(selected).body())
-                .containsPattern("id=\"editing\"[^>]*>\\s*<form")
-                .contains("?at=web%3Ecache#editing");
+        Document page = Jsoup.parse(api.get(selected).body());
+        assertThat(page.select("#editing > form")).isNotEmpty();
+        assertThat(page.select("a").eachAttr("href")).anyMatch(link -> link.endsWith("?at=web%3Ecache#editing"));
         post(
                 room + "/edit",
                 Map.of("at", "cache", "name", "cache", "kind", "cache", "machines", "1,200", "shards", ""));

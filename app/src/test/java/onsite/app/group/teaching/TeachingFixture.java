@@ -30,6 +30,7 @@ import onsite.exercise.Language;
 import onsite.exercise.Submission;
 import onsite.exercise.TestScope;
 import onsite.exercise.Verdict;
+import org.jsoup.Jsoup;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -77,9 +78,9 @@ abstract class TeachingFixture {
 
     /// The HTML of the first panel on Today.
     static String upNext(ApiClient person) throws Exception {
-        String page = person.get("/today").body();
-        int start = page.indexOf("<main");
-        return page.substring(start, page.indexOf("</section>", start));
+        return Jsoup.parse(person.get("/today").body())
+                .expectFirst("main section")
+                .outerHtml();
     }
 
     static String refused(String type, Map<String, String> fields) {

@@ -17,11 +17,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import onsite.app.ApiClient;
+import onsite.app.Patterns;
 import onsite.app.RecordedCandidate.MovedClock;
 import onsite.app.Server;
 import onsite.app.ServerProcess;
@@ -32,6 +31,7 @@ import onsite.app.interview.tutor.TutorFixture;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.store.SessionId;
 import onsite.app.platform.store.Store;
+import org.jsoup.Jsoup;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -83,12 +83,6 @@ class McpTest {
         return McpApp.result(client, tool, arguments, true);
     }
 
-    private static String find(String regex, String text) {
-        Matcher found = Pattern.compile(regex).matcher(text);
-        assertThat(found.find()).as("%s in %s", regex, text).isTrue();
-        return found.group(1);
-    }
-
     private static void post(String path, Map<String, String> fields) throws Exception {
         HttpResponse<String> response = api.form(path, fields);
         assertThat(response.statusCode()).as(response.body()).isEqualTo(303);
@@ -96,7 +90,7 @@ class McpTest {
 
     private record Round(String id) {
         static Round of(String opening) {
-            return new Round(find("The round's id is (\\w+)", opening));
+            return new Round(Patterns.find("The round's id is (\\w+)", opening));
         }
 
         String say(String words) {
@@ -119,7 +113,7 @@ class McpTest {
         void confirm() throws Exception {
             String page = api.get("/read/round/" + id).body();
             assertThat(page).contains("Were these your words?", STORY);
-            post("/read/round/" + id + "/confirm", Map.of("version", find("name=\"version\" value=\"(\\w+)\"", page)));
+            post("/read/round/" + id + "/confirm", Map.of("version", Jsoup.parse(page).expectFirst("[name=version]").val()));
         }
 
         void guess() throws Exception {
@@ -336,7 +330,7 @@ class McpTest {
                 .isNotBlank();
         while (!opening.contains("That was the last round")) {
             Round round = Round.of(opening);
-            int questions = Integer.parseInt(find("question 1 of (\\d+)", opening));
+            int questions = Integer.parseInt(Patterns.find("question 1 of (\\d+)", opening));
             String screen = opening;
             for (int i = 0; i < questions; i++) {
                 answer(round, i, screen);
@@ -354,7 +348,7 @@ class McpTest {
 
         assertThat(votes.remove(3)).as("perfect words don't pay for the design").isIn("No", "Strong no");
         assertThat(votes).hasSize(5).allMatch(vote -> vote.matches("Yes|Strong yes"));
-        String loop = api.get(find("href=\"(/mocks/\\w{26})", api.get("/mocks").body()))
+        String loop = api.get(Patterns.find("href=\"(/mocks/\\w{26})", api.get("/mocks").body()))
                 .body();
         assertThat(loop).containsPattern("Round 4.* voted (strong )?no").doesNotContain("Nobody has read");
     }
@@ -393,14 +387,14 @@ class McpTest {
         String time = isCache ? "1" : "n";
         String plan = isCache ? "I keep a hash map and a linked list." : "I go through the input once.";
         round.act("approach", Map.of("text", plan, "time", time, "space", "n"));
-        String input = isCache ? "LRUCache(1)\nput(1, 2)\nget(1)" : find("(?s)```example\n(.*?)\nanswer = ", screen);
-        round.act("test", Map.of("input", input, "expected", isCache ? "2" : find("\nanswer = (.*)", screen)));
+        String input = isCache ? "LRUCache(1)\nput(1, 2)\nget(1)" : Patterns.find("(?s)```example\n(.*?)\nanswer = ", screen);
+        round.act("test", Map.of("input", input, "expected", isCache ? "2" : Patterns.find("\nanswer = (.*)", screen)));
         String source = Files.readString(problem.resolve("submissions/accepted/solution.py"));
 
         String verdict =
                 call("run", Map.of("round", round.id(), "language", "python", "source", source, "submit", true));
         while (verdict.contains("still working")) {
-            verdict = call("get_result", Map.of("call", Integer.parseInt(find("call = (\\d+)", verdict))));
+            verdict = call("get_result", Map.of("call", Integer.parseInt(Patterns.find("call = (\\d+)", verdict))));
         }
         assertThat(verdict).contains("passes all the tests").doesNotContain("cpuMicros", "measured");
         round.act("complexity", Map.of("time", time, "space", "n"));
@@ -408,7 +402,7 @@ class McpTest {
 
     /// A URL shortener without a cache, which costs the round its yes.
     private static void design(Round round) {
-        String links = find("- (.*) new links a day", round.act("go", Map.of("step", "estimate")));
+        String links = Patterns.find("- (.*) new links a day", round.act("go", Map.of("step", "estimate")));
         round.act("estimate", Map.of("id", "requests", "text", links + " * 101 / 86400 * 2"));
         round.act("estimate", Map.of("id", "codes", "text", links + " * 365 * 5"));
         CLOCK.pass(Duration.ofMinutes(20)); // or a design that fails a high load would end too early for a vote

@@ -13,6 +13,8 @@ import onsite.app.ApiClient;
 import onsite.app.Server;
 import onsite.app.TestContent;
 import onsite.app.TestContext;
+import org.jsoup.Jsoup;
+import org.jsoup.select.Elements;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -66,9 +68,13 @@ class CodingRoundTest {
         return api.get(round).body().replace("&#39;", "'");
     }
 
+    private static Elements select(String address, String selector) throws Exception {
+        return Jsoup.parse(api.get(address).body()).select(selector);
+    }
+
     /// What the interviewer said last.
     private static String latest(String round) throws Exception {
-        return page(round).replaceAll("(?s).*?class=\"latest\"(.*?)</div>.*", "$1");
+        return select(round, ".latest > .prose").getFirst().text();
     }
 
     private static String explain(String round, String text, String time) throws Exception {
@@ -113,7 +119,7 @@ class CodingRoundTest {
     /// Waits for the judge, as the page does.
     private static String done(String round) throws Exception {
         say(round, "I think that's it.");
-        while (page(round).contains("data-reading")) {
+        while (!select(round, "[data-reading]").isEmpty()) {
             api.form(round + "/observe", Map.of());
         }
         return latest(round);
@@ -136,7 +142,8 @@ class CodingRoundTest {
         String round = round();
         explain(round, "One pass, with a map from value to index.", "n");
         type(round, WRONG);
-        assertThat(done(round)).contains("Walk me through your code with <code>nums");
+        assertThat(done(round)).contains("Walk me through your code with nums");
+        assertThat(select(round, ".latest code").text()).startsWith("nums");
         assertThat(done(round)).contains("I still have the same question.");
         type(round, WRONG.replace("[0, 0]", "[0, 1]"));
         assertThat(done(round)).contains("Walk me through").doesNotContain("same question");
@@ -172,7 +179,8 @@ class CodingRoundTest {
         say(round, "input sorted");
         began(api.form(round + "/ask", Map.of("item", "0", "correct", "2")));
         assertThat(latest(round)).contains("no particular order");
-        assertThat(page(round)).containsOnlyOnce("input sorted").doesNotContain("data-explained");
+        assertThat(page(round)).containsOnlyOnce("input sorted");
+        assertThat(select(round, "[data-explained]")).isEmpty();
         assertThat(api.form(round + "/ask", Map.of("item", "0", "correct", "2")).statusCode())
                 .isEqualTo(409);
         assertThat(api.form(round + "/ask", Map.of("item", "0", "text", "Hm", "as", "sing"))
@@ -186,7 +194,7 @@ class CodingRoundTest {
         assertThat(say(round, "I'm stuck")).contains("Would you like a hint?");
         assertThat(say(round, "Yes, please.")).contains("which number are you missing");
         began(api.form(round + "/hint", Map.of("item", "0", "once", "yes")));
-        assertThat(page(round)).doesNotContain("id=\"hint-1\"");
+        assertThat(select(round, "[id^=hint-]").eachAttr("id")).containsExactly("hint-0");
     }
 
     @Test
@@ -199,7 +207,8 @@ class CodingRoundTest {
                 .isEqualTo(422);
         began(api.form(round + "/answer", Map.of("item", "0", "aloud", "yes")));
         began(api.form(round + "/notes", Map.of("item", "0", "text", "I told the customer.")));
-        assertThat(page(round)).contains("(out loud)", "I told the customer.</textarea>");
+        assertThat(page(round)).contains("(out loud)");
+        assertThat(select(round, "textarea#notes").val()).endsWith("I told the customer.");
 
         assertThat(debrief(round, "no")).contains("You wrote 8 words.");
         assertThat(page(round.replace("/interview/session/", "/read/round/")))
@@ -233,7 +242,8 @@ class CodingRoundTest {
 
         assertThat(debrief(round, "strong-yes"))
                 .contains("0 of 20", "Your code isn't right yet.", "You guessed strong yes.")
-                .contains("Your test expected the wrong answer.", "aria-label=\"Yours\"");
+                .contains("Your test expected the wrong answer.");
+        assertThat(select(round, "[aria-label=Yours]")).isNotEmpty();
 
         Map<String, String> grades = Map.of(
                 "grade.communication", "strong-yes",
@@ -241,7 +251,8 @@ class CodingRoundTest {
                 "grade.technical-competency", "strong-yes",
                 "grade.testing", "strong-yes");
         began(api.form(round + "/grade", grades));
-        assertThat(page(round)).contains(">0 of 20: Strong no, for the code alone<", "own grade: strong yes");
+        assertThat(select(round, "#score").text()).isEqualTo("0 of 20: Strong no, for the code alone");
+        assertThat(page(round)).contains("own grade: strong yes");
     }
 
     @Test
@@ -263,7 +274,7 @@ class CodingRoundTest {
                 .contains("20 of 20: Yes", "You got every point.", "You guessed no.", "Up next")
                 .doesNotContain("Your weakest moment");
         assertThat(page("/mocks")).contains("20 of 20: Yes");
-        assertThat(page(round())).containsPattern("value=\"python\" checked");
+        assertThat(select(round(), "[name=language][checked]").val()).isEqualTo("python");
     }
 
     @Test
@@ -334,16 +345,17 @@ class CodingRoundTest {
     @Test
     void anotherTryGetsAnotherProblemAndTheLoopSaysSo() throws Exception {
         String loop = began(api.form("/mocks", Map.of("company", "google", "level", "senior", "seed", "7")));
-        String slug = "(?s).*id=\"coding\"[^>]*data-slug=\"([^\"]+)\".*";
         String first = began(api.form(loop + "/rounds/1", Map.of()));
-        String problem = page(first).replaceAll(slug, "$1");
+        String problem = select(first, "#coding").attr("data-slug");
         assertThat(problem).matches("[a-z0-9-]+");
         debrief(first, "no");
         assertThat(page(loop)).contains("Doesn't count", "ended in its first third");
 
         String second = began(api.form(loop + "/rounds/1", Map.of("again", "yes")));
 
-        assertThat(page(second).replaceAll(slug, "$1")).isNotEqualTo(problem);
+        assertThat(select(second, "#coding").attr("data-slug"))
+                .isNotEmpty()
+                .isNotEqualTo(problem);
         assertThat(page(loop)).contains("Second try. Last time:");
     }
 
@@ -362,18 +374,15 @@ class CodingRoundTest {
         api.form(round + "/notes", Map.of("item", "0", "text", "We shipped it late. ".repeat(5)));
 
         assertThat(debrief(round, "yes"))
-                .contains(
-                        ">Not enough to tell<", "An exercise of this round has no result, so the round doesn't count.");
+                .contains("An exercise of this round has no result, so the round doesn't count.");
+        assertThat(select(round, "#score").text()).isEqualTo("Not enough to tell");
 
         String link = page(loop).replaceAll("(?s).*(/interviewer/\\w+).*", "$1");
         Map<String, String> grades = new HashMap<>(Map.of("round", "5"));
-        Pattern.compile("name=\"(grade\\.[^\"]+)")
-                .matcher(page(link))
-                .results()
-                .forEach(each -> grades.put(each.group(1), "yes"));
+        select(link, "[name^=grade.]").eachAttr("name").forEach(name -> grades.put(name, "yes"));
         began(api.form(link + "/grade", grades));
         String why = "The grades don't count, because the round ended in its first third.";
-        assertThat(page(link)).contains("id=\"effect\">" + why);
+        assertThat(select(link, "#effect").eachText()).anyMatch(effect -> effect.startsWith(why));
         assertThat(page(loop)).contains(why, "Try again: round 5");
     }
 
@@ -388,11 +397,12 @@ class CodingRoundTest {
     @Test
     void aPausedRoundHidesItsQuestion() throws Exception {
         String round = round();
-        assertThat(page(round)).contains("id=\"problem\"");
+        assertThat(select(round, "#problem")).isNotEmpty();
 
         api.form(round + "/pause", Map.of());
 
-        assertThat(page(round)).contains("Resume").doesNotContain("id=\"problem\"");
+        assertThat(page(round)).contains("Resume");
+        assertThat(select(round, "#problem")).isEmpty();
     }
 
     @Test

@@ -12,7 +12,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import onsite.app.ApiClient;
 import onsite.app.FeatureRegistry;
@@ -41,6 +40,9 @@ import onsite.exercise.interview.RoundType;
 import onsite.interviewer.Agenda;
 import onsite.interviewer.Brief;
 import onsite.rubrics.AnswerType;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Document;
+import org.jsoup.nodes.Element;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -155,11 +157,10 @@ class InterviewContractTest {
         }
 
         void hold() throws Exception {
-            assertThat(page(round))
-                    .contains(
-                            "role=\"timer\"",
-                            "id=\"voice\"",
-                            brief(1).orElseThrow().agenda().opening());
+            Document page = Jsoup.parse(page(round));
+            assertThat(page.select("[role=timer]")).isNotEmpty();
+            assertThat(page.select("#voice")).isNotEmpty();
+            assertThat(page.text()).contains(brief(1).orElseThrow().agenda().opening());
             assertThat(api.get(room.isEmpty() ? round : room)
                             .headers()
                             .firstValue("Permissions-Policy")
@@ -191,17 +192,20 @@ class InterviewContractTest {
             return format.script().orElseThrow().brief(exercise, stage, content);
         }
 
-        private String conversation() throws Exception {
-            return Patterns.find("(?s)(id=\"talk-log\".*?)class=\"answering\"", page(round));
+        private Element conversation() throws Exception {
+            Document page = Jsoup.parse(page(round));
+            assertThat(page.select(".answering")).as("the message box").isNotEmpty();
+            return page.expectFirst("#talk-log");
         }
 
         private String latest() throws Exception {
-            return Patterns.find("(?s)class=\"latest(.*)", conversation());
+            Element latest = conversation().expectFirst(".latest");
+            return latest.text() + " " + latest.nextElementSiblings().text();
         }
 
         private String say(String words) throws Exception {
             post(round + "/ask", Map.of("item", "0", "text", words));
-            while (conversation().contains("data-reading")) {
+            while (conversation().hasAttr("data-reading")) {
                 api.form(round + "/observe", Map.of()); // waits for the judge
             }
             return latest();
@@ -210,15 +214,15 @@ class InterviewContractTest {
         private void askAndTakeAHint() throws Exception {
             Brief brief = brief(1).orElseThrow();
             var fact = brief.facts().firstEntry();
-            assertThat(say(fact.getValue().question())).contains(html(brief.answers(List.of(fact.getKey()))));
+            assertThat(say(fact.getValue().question())).contains(plain(brief.answers(List.of(fact.getKey()))));
             if (!brief.hints().isEmpty()) {
                 assertThat(say("Can I have a hint?"))
-                        .contains(html(brief.hints().firstEntry().getValue()));
+                        .contains(plain(brief.hints().firstEntry().getValue()));
             }
         }
 
-        private static String html(String markdown) {
-            return Markdown.render(markdown).text().replace("&#39;", "'");
+        private static String plain(String markdown) {
+            return Jsoup.parse(Markdown.render(markdown).text()).text();
         }
 
         private String stageId(int stage) {
@@ -246,7 +250,8 @@ class InterviewContractTest {
             try (var chat = new ChatServer()) {
                 post("/setup/language-model", Map.of("address", chat.address(), "model", "tiny", "key", ""));
                 chat.behave(_ -> ChatServer.saying("{\"say\":\"Try <b>this</b> [case](/setup).\",\"help\":1}"));
-                assertThat(say("Am I on the right track?")).contains("Try &lt;b&gt;this&lt;/b&gt; [case](/setup).");
+                assertThat(say("Am I on the right track?")).contains("[case](/setup)");
+                assertThat(page(round)).contains("Try &lt;b&gt;this&lt;/b&gt; [case](/setup).");
                 String request = chat.requests().getLast().text();
                 assertThat(request).contains(PLAN);
                 assertThat(sample.secrets()).noneMatch(request::contains);
@@ -285,7 +290,7 @@ class InterviewContractTest {
                 return;
             }
             for (int stage = 1; stage <= sample.right().size(); stage++) {
-                assertThat(conversation())
+                assertThat(conversation().text())
                         .contains(brief(stage).orElseThrow().agenda().opening());
                 var body = Map.of(
                         "problem",
@@ -302,7 +307,7 @@ class InterviewContractTest {
 
         private void answerProbes() throws Exception {
             assertThat(latest()).contains("That passes all the tests.");
-            assertThat(conversation()).contains("id=\"hint-");
+            assertThat(conversation().select("[id^=hint-]")).isNotEmpty();
             Agenda agenda = brief(1).orElseThrow().agenda();
             for (String criterion : agenda.after()) {
                 assertThat(latest())
@@ -362,16 +367,13 @@ class InterviewContractTest {
             assertThat(page(reading + "/friend")).contains(PLAN);
             // A first no leads to follow-up questions, which stay unanswered.
             for (int step = 0; step < 3 && api.get(reading).statusCode() == 200; step++) {
-                String form = page(reading + "/friend");
+                Document form = Jsoup.parse(page(reading + "/friend"));
                 Map<String, String> fields = new HashMap<>();
-                fields.put("version", Patterns.find("name=\"version\" value=\"(\\w+)\"", form));
-                Pattern.compile("name=\"([^\"]+)\" value=\"no\"")
-                        .matcher(form)
-                        .results()
-                        .forEach(field -> fields.put(field.group(1), "no"));
-                post(reading + (form.contains("Read for a friend") ? "/friend" : "/follow-ups"), fields);
+                fields.put("version", form.expectFirst("[name=version]").val());
+                form.select("[value=no]").eachAttr("name").forEach(name -> fields.put(name, "no"));
+                post(reading + (form.text().contains("Read for a friend") ? "/friend" : "/follow-ups"), fields);
             }
-            assertThat(Patterns.find("<h2 id=\"score\">([^<]*)", page(round))).isIn("No", "Strong no");
+            assertThat(Jsoup.parse(page(round)).select("#score").text()).isIn("No", "Strong no");
         }
     }
 }

@@ -31,6 +31,8 @@ import onsite.app.ApiClient;
 import onsite.app.Server;
 import onsite.app.TestContext;
 import onsite.exercise.ExerciseId;
+import org.jsoup.Jsoup;
+import org.jsoup.select.Elements;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -170,13 +172,15 @@ class MockLoopTest {
         return "/interviewer/" + matcher.group(1);
     }
 
+    private static Elements select(String address, String selector) throws Exception {
+        return Jsoup.parse(get(address).body()).select(selector);
+    }
+
     @Test
     void theSameSeedDrawsTheSameLoop() throws Exception {
-        String first = get(loop("meta")).body();
-        String second = get(loop("meta")).body();
-        String rounds = "(?s).*id=\"rounds\"(.*?)</ol>.*";
-        assertThat(first.replaceAll(rounds, "$1").replaceAll("/mocks/[0-9a-z]+", ""))
-                .isEqualTo(second.replaceAll(rounds, "$1").replaceAll("/mocks/[0-9a-z]+", ""));
+        String first = select(loop("meta"), "#rounds").html().replaceAll("/mocks/[0-9a-z]+", "");
+        String second = select(loop("meta"), "#rounds").html().replaceAll("/mocks/[0-9a-z]+", "");
+        assertThat(first).isNotEmpty().isEqualTo(second);
     }
 
     /// The domain questions of five loops.
@@ -284,18 +288,18 @@ class MockLoopTest {
     void theEndOfARoundCanBeUndone() throws Exception {
         String session = interview("two-sum");
         began(form(session + "/end", Map.of()));
-        assertThat(get(session).body()).contains("Would they hire you?", "id=\"undo-end\"");
+        assertThat(get(session).body()).contains("Would they hire you?");
+        assertThat(select(session, "#undo-end")).isNotEmpty();
         began(form(session + "/resume", Map.of()));
-        assertThat(get(session).body())
-                .contains("End the round")
-                .doesNotContain("Would they hire you?", "id=\"undo-end\"");
+        assertThat(get(session).body()).contains("End the round").doesNotContain("Would they hire you?");
+        assertThat(select(session, "#undo-end")).isEmpty();
     }
 
     @Test
     void nothingRunsBeforeAnApproachAndAnOwnTest() throws Exception {
         String session = interview("two-sum");
         ObjectNode code = code("class Solution:\n    pass\n");
-        assertThat(get(session).body()).contains("id=\"editor\"");
+        assertThat(select(session, "#editor")).isNotEmpty();
         assertThat(json(session + "/code", "PUT", code).statusCode()).isEqualTo(204);
         assertThat(json(session + "/submit", "POST", code).body()).contains("No approach yet");
 
@@ -356,9 +360,9 @@ class MockLoopTest {
     @Test
     void anAnswerShowsOnlyAfterItsQuestionAndNoGradeBeforeThePrediction() throws Exception {
         String session = interview("remove-duplicates-sorted");
-        assertThat(get(session).body()).doesNotContain("id=\"reply-1\"");
+        assertThat(select(session, "#reply-1")).isEmpty();
         form(session + "/ask", Map.of("item", "0", "question", "0"));
-        assertThat(get(session).body()).contains("id=\"reply-1\"");
+        assertThat(select(session, "#reply-1")).isNotEmpty();
         form(session + "/end", Map.of());
         assertThat(get(session).body()).contains("Would they hire you?").doesNotContain(" of 20");
         assertThat(form(session + "/grade", Map.of()).statusCode()).isEqualTo(409);
@@ -373,8 +377,9 @@ class MockLoopTest {
         assertThat(get(session).body()).contains("You asked about the problem first.", "Grade yourself");
         assertThat(form(session + "/predict", grades).statusCode()).isEqualTo(409);
         began(form(session + "/grade", grades));
+        assertThat(select(session, "#score").text()).isEqualTo("Not enough to tell");
         assertThat(get(session).body())
-                .contains("Your own grade: no.", ">Not enough to tell<", "Next time")
+                .contains("Your own grade: no.", "Next time")
                 .containsPattern("(?s)What Onsite recorded.*1 of 1")
                 .containsOnlyOnce("without a submission");
     }
@@ -409,7 +414,7 @@ class MockLoopTest {
 
         form(link + "/hint", Map.of("round", "1", "item", "0", "hint", "0"));
         candidate.until("changed");
-        assertThat(get(session).body()).contains("id=\"hint-0\"");
+        assertThat(select(session, "#hint-0")).isNotEmpty();
         form(link + "/say", Map.of("round", "1", "item", "0", "text", "Take <b>your</b> time"));
         candidate.until("changed");
         assertThat(get(session).body()).contains("Take &lt;b&gt;your&lt;/b&gt; time");
@@ -479,6 +484,6 @@ class MockLoopTest {
                 "time", "n",
                 "space", "n");
         assertThat(form(session + "/approach", fields).statusCode()).isEqualTo(422);
-        assertThat(get(session).body()).contains("id=\"own-question\"");
+        assertThat(select(session, "#own-question")).isNotEmpty();
     }
 }

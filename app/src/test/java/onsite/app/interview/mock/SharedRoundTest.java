@@ -29,6 +29,9 @@ import onsite.app.platform.store.TextChangeSet;
 import onsite.app.platform.web.Markdown;
 import onsite.exercise.InterviewerNotes;
 import onsite.exercise.Slug;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Document;
+import org.jsoup.select.Elements;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -41,6 +44,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(240)
 class SharedRoundTest {
     private static final RecordedCandidate.MovedClock CLOCK = new RecordedCandidate.MovedClock();
+    private static final String TIMER = "[role=timer]";
+    private static final String GRADES = "[name^=grade.]";
     private static final String NOTE = "Needed a nudge";
 
     @TempDir
@@ -68,6 +73,10 @@ class SharedRoundTest {
         return Seat.host(new ApiClient(server), fields);
     }
 
+    private static Elements select(Seat seat, String selector) throws Exception {
+        return Jsoup.parse(seat.page()).select(selector);
+    }
+
     private static void assertShutOut(Seat seat, int status) throws Exception {
         assertThat(seat.post("/end").statusCode()).isEqualTo(status);
         assertThat(seat.post("/picture").statusCode()).isEqualTo(status);
@@ -76,10 +85,7 @@ class SharedRoundTest {
 
     private static void grade(Seat interviewer, String grade, String... more) throws Exception {
         List<String> fields = new ArrayList<>(List.of(more));
-        Pattern.compile("name=\"(grade\\.[\\w-]+)\"")
-                .matcher(interviewer.page())
-                .results()
-                .forEach(match -> fields.addAll(List.of(match.group(1), grade)));
+        select(interviewer, GRADES).eachAttr("name").forEach(name -> fields.addAll(List.of(name, grade)));
         interviewer.does("/grade", fields.toArray(String[]::new));
     }
 
@@ -163,7 +169,7 @@ class SharedRoundTest {
         var content = context.loadContent();
         InterviewerNotes script =
                 content.catalog().problem(new Slug("two-sum")).orElseThrow().interview();
-        List<String> secrets = new ArrayList<>(List.of("role=\"timer\"", "name=\"grade."));
+        List<String> secrets = new ArrayList<>();
         Stream.of(
                         script.hints().stream(),
                         script.clarifications().stream().map(InterviewerNotes.Question::answer),
@@ -178,6 +184,8 @@ class SharedRoundTest {
         }
         interviewer.does("/begin");
         assertThat(interviewer.page()).contains(secrets);
+        assertThat(select(interviewer, TIMER)).isNotEmpty();
+        assertThat(select(interviewer, GRADES)).isNotEmpty();
         try (Seat.Line asking = interviewer.connect();
                 Seat.Line answering = candidate.connect()) {
             answering.send("{'text': 'go', 'since': 0}").await("edits");
@@ -189,6 +197,7 @@ class SharedRoundTest {
             assertThat(answering.heard.toString()).doesNotContain(NOTE, "notes");
         }
         assertThat(candidate.page()).contains("Two Sum").doesNotContain(secrets);
+        assertThat(select(candidate, TIMER + ", " + GRADES)).isEmpty();
 
         interviewer.does("/show", "what", "hint", "index", "0");
         interviewer.does("/show", "what", "follow-up", "index", "0");
@@ -198,6 +207,7 @@ class SharedRoundTest {
                 .toList();
         secrets.removeAll(shown);
         assertThat(candidate.page()).contains(shown).doesNotContain(secrets);
+        assertThat(select(candidate, TIMER + ", " + GRADES)).isEmpty();
 
         CLOCK.pass(Duration.ofMinutes(20));
         candidate.does("/end");
@@ -230,7 +240,7 @@ class SharedRoundTest {
         }
         host.does("/language", "language", "go");
         host.does("/end");
-        assertThat(host.page()).contains(">abc</pre>");
+        assertThat(select(host, "#work pre").getFirst().wholeText()).isEqualTo("abc");
     }
 
     @Test
@@ -249,8 +259,10 @@ class SharedRoundTest {
                 .body();
 
         assertThat(text).startsWith("# Requirements").contains("\n  cache:\n");
-        assertThat(host.post("/picture", "text", text).body()).contains(">Balancer<", ">Cache<");
-        assertThat(host.post("/picture", "text", text + "]: [").body()).contains("data-broken");
+        Document picture = Jsoup.parse(host.post("/picture", "text", text).body());
+        assertThat(picture.select("[data-component] text").eachText()).contains("Balancer", "Cache");
+        Document broken = Jsoup.parse(host.post("/picture", "text", text + "]: [").body());
+        assertThat(broken.select("[data-broken]")).isNotEmpty();
         String tangle = "components: {a: {calls: [" + "b, ".repeat(300) + "b]}, b: {}}";
         assertThat(host.post("/picture", "text", tangle).body()).contains("up to 300 parts and arrows");
         assertThat(DesignCanvas.of(tangle, "", Map.of()).lines())

@@ -17,7 +17,6 @@ import java.util.OptionalDouble;
 import java.util.Random;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import onsite.app.ApiClient;
 import onsite.app.FeatureRegistry;
 import onsite.app.PastedReadings;
@@ -47,6 +46,7 @@ import onsite.localmodels.speech.Utterance;
 import onsite.rubrics.AnswerType;
 import onsite.rubrics.Finding;
 import onsite.rubrics.Reading;
+import org.jsoup.Jsoup;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -123,10 +123,9 @@ class ReadingPagesTest {
     /// The hidden fields of a page, as its forms would send them.
     private static Map<String, String> hidden(String path) throws Exception {
         Map<String, String> fields = new HashMap<>();
-        Pattern.compile("type=\"hidden\" name=\"(\\w+)\" value=\"([^\"]*)\"")
-                .matcher(api.get(path).body())
-                .results()
-                .forEach(field -> fields.put(field.group(1), field.group(2)));
+        Jsoup.parse(api.get(path).body())
+                .select("input[type=hidden]")
+                .forEach(field -> fields.put(field.attr("name"), field.val()));
         return fields;
     }
 
@@ -542,9 +541,9 @@ class ReadingPagesTest {
         chat.read(round.subject(), ScriptedReader.CONVINCED);
         post(round.address() + "/resume", Map.of());
 
-        assertThat(api.get(round.address()).body())
-                .contains("Would they hire you?")
-                .doesNotContain("id=\"undo-end\"", "10 of 10");
+        String page = api.get(round.address()).body();
+        assertThat(page).contains("Would they hire you?").doesNotContain("10 of 10");
+        assertThat(Jsoup.parse(page).select("#undo-end")).isEmpty();
     }
 
     /// A design with 17 points, in a round that a friend graded with a no.
@@ -586,7 +585,7 @@ class ReadingPagesTest {
         Round round = new Round(SessionId.of(address.replace(ROUNDS, "")).orElseThrow()).finish();
 
         assertThat(round.debrief()).contains("Even perfect answers couldn't make this a yes.");
-        assertThat(api.get(loop).body()).doesNotContain("name=\"again\"");
+        assertThat(Jsoup.parse(api.get(loop).body()).select("[name=again]")).isEmpty();
         assertThat(post(loop + "/rounds/1", Map.of("again", "on"))).isEqualTo(address);
     }
 

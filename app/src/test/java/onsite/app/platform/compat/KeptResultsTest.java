@@ -19,7 +19,6 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import onsite.app.ApiClient;
 import onsite.app.FeatureRegistry;
-import onsite.app.Patterns;
 import onsite.app.RecordedCandidate.MovedClock;
 import onsite.app.RecordedVersion;
 import onsite.app.Server;
@@ -46,6 +45,8 @@ import onsite.exercise.Submission;
 import onsite.exercise.TestScope;
 import onsite.exercise.interview.Grade;
 import org.jdbi.v3.core.Jdbi;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -207,9 +208,10 @@ class KeptResultsTest {
     private Map<String, String> debriefs(Server server, Map<String, String> addresses) throws Exception {
         Map<String, String> debriefs = new TreeMap<>();
         for (var each : addresses.entrySet()) {
-            String page = new Candidate(server, clock).get(each.getValue());
-            String outcome = Patterns.find("(?s)(<h1 id=\"outcome\".*?)</section>", page);
-            String score = Patterns.find("(?s)(<h2 id=\"score\".*?)(?:<div class=\"folds\"|<aside)", page);
+            Document page = Jsoup.parse(new Candidate(server, clock).get(each.getValue()));
+            page.select(".folds").remove();
+            String outcome = page.select("#outcome, #outcome ~ *").outerHtml();
+            String score = page.expectFirst("section[aria-labelledby=score]").html();
             debriefs.put(each.getKey(), RecordedVersion.readable(outcome + score));
         }
         return debriefs;

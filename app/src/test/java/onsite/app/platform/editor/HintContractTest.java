@@ -14,6 +14,7 @@ import onsite.app.platform.store.ExportArchive;
 import onsite.app.platform.store.HintLog;
 import onsite.app.platform.store.SessionId;
 import onsite.exercise.ExerciseId;
+import org.jsoup.Jsoup;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -85,6 +86,6 @@ final class HintContractTest extends ExerciseContract {
     }
 
     private List<String> hintsShown(ExerciseId exercise) throws Exception {
-        return all("<li id=\"hint-\\d+\"[^>]*>(.*?)</li>", page(exercise));
+        return Jsoup.parse(page(exercise)).select("li[id^=hint-]").eachText();
     }
 }

@@ -20,9 +20,11 @@ import onsite.app.platform.store.StoredSubmission;
 import onsite.app.platform.store.SubmissionId;
 import onsite.app.platform.terminal.Terminal;
 import onsite.app.platform.terminal.TerminalColors;
-import onsite.app.platform.web.Html;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Verdict;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Document;
+import org.jsoup.nodes.Element;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -101,15 +103,17 @@ final class SubmissionContractTest extends ExerciseContract {
                     stored.submission(), stored.scope(), stored.judgement().orElseThrow(), Optional.empty());
             Report report = context.report(graded, content);
             List<String> lines = TerminalReport.lines(report, "The title", graded, TerminalColors.NONE);
-            String result = first("(<div id=\"result\".*?)my attempt", get("/submissions/" + id));
+            Document page = Jsoup.parse(get("/submissions/" + id));
+            Element result = page.expectFirst("#result");
             boolean accepted = verdict == Verdict.ACCEPTED;
 
-            for (String shown : List.of(new Html(result).plain(), String.join("\n", lines))) {
+            assertThat(page.text()).contains("my attempt");
+            for (String shown : List.of(result.text(), String.join("\n", lines))) {
                 assertThat(shown).contains(report.badge().label(), report.summary());
                 assertThat(shown.contains("wrong result")).as(shown).isEqualTo(!accepted);
                 assertThat(shown.contains("Your manners")).as(shown).isEqualTo(type == ContractType.TOY);
             }
-            assertThat(result.contains("verdict v-ac")).as(result).isEqualTo(accepted);
+            assertThat(result.is(":has(.verdict.v-ac)")).as(result.html()).isEqualTo(accepted);
             assertThat(lines.getFirst().startsWith("✓")).as(lines.getFirst()).isEqualTo(accepted);
             assertThat(lines).allMatch(line -> line.length() <= Terminal.WIDTH);
         }

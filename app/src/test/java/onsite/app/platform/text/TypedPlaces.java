@@ -25,6 +25,8 @@ import onsite.app.platform.command.CommandContext;
 import onsite.app.platform.store.JournalEntryKind;
 import onsite.app.platform.store.Store;
 import onsite.career.application.TrackedApplication;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Element;
 
 /// The forms, files and commands that take each kind of value, for [TypedValuesTest].
 final class TypedPlaces implements AutoCloseable {
@@ -219,18 +221,18 @@ final class TypedPlaces implements AutoCloseable {
         return api.form(address, fields);
     }
 
-    private static String unescaped(String html) {
-        return html.replace("&#34;", "\"")
-                .replace("&#39;", "'")
-                .replace("&lt;", "<")
-                .replace("&gt;", ">");
+    /// The text of all matching elements, with its white space as it was typed.
+    private static String texts(String page, String selector) {
+        return Jsoup.parse(page).select(selector).stream()
+                .map(Element::wholeText)
+                .collect(Collectors.joining(" "));
     }
 
     /// Also checks that the text is still in the form.
     private static Outcome refused(HttpResponse<String> response, String text) {
-        String page = unescaped(response.body());
-        assertThat(page).contains("value=\"" + text.strip() + "\"");
-        return new Outcome(false, parts(page, "class=\"complaint\"[^>]*>([^<]*)"));
+        assertThat(Jsoup.parse(response.body()).select("input").eachAttr("value"))
+                .contains(text.strip());
+        return new Outcome(false, texts(response.body(), ".complaint"));
     }
 
     private Place form(String address, String field, String rest, Callable<?> result) {
@@ -248,7 +250,9 @@ final class TypedPlaces implements AutoCloseable {
 
     /// Without the forms, which show what was typed.
     private String offers() throws Exception {
-        return parts(api.get("/offers").body(), "<main(.*)</main>").replaceAll("<input[^>]*>", "");
+        Element main = Jsoup.parse(api.get("/offers").body()).expectFirst("main");
+        main.select("input").remove();
+        return main.html();
     }
 
     private String limit() throws Exception {
@@ -259,7 +263,7 @@ final class TypedPlaces implements AutoCloseable {
     }
 
     private String lastPoint() throws Exception {
-        String totals = parts(api.get("/pay").body(), "</p>\\s*<b>([^<]*)</b>");
+        String totals = texts(api.get("/pay").body(), "li:has(form[action$=/remove]) > b");
         return totals.substring(totals.lastIndexOf(' ') + 1);
     }
 
@@ -297,7 +301,7 @@ final class TypedPlaces implements AutoCloseable {
         return new Place("/counter-offer: " + field, text -> {
             HttpResponse<String> response =
                     post("/counter-offer", field, "company=Acme&base=100K&want-base=110K&write=yes&" + rest, text);
-            String letter = parts(response.body(), "<textarea[^>]*>(.*?)</textarea>");
+            String letter = texts(response.body(), "textarea");
             return letter.isEmpty() ? refused(response, text) : new Outcome(true, letter);
         });
     }
@@ -372,7 +376,7 @@ final class TypedPlaces implements AutoCloseable {
                     HttpResponse<String> response = post("/applications/import", "table", "", table);
                     return response.statusCode() == 200
                             ? new Outcome(true, result.call())
-                            : new Outcome(false, parts(unescaped(response.body()), "(Line 2[^<]*)"));
+                            : new Outcome(false, texts(response.body(), ":containsOwn(Line 2)"));
                 });
     }
 

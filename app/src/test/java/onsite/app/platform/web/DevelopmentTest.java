@@ -8,12 +8,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import onsite.app.ApiClient;
 import onsite.app.ServerProcess;
 import onsite.app.TestContent;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -23,10 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @Timeout(180)
 class DevelopmentTest {
-    private static final String TITLE = "<title>([^<]+)</title>";
-    private static final String STYLESHEET = "<link rel=\"stylesheet\" href=\"([^\"]+)\">";
-    private static final String PROBLEM = "id=\"next\">([^<]+?)\\s*</h2>";
-
     @TempDir
     private Path folder;
 
@@ -64,27 +60,25 @@ class DevelopmentTest {
                 source.resolve("resources") + File.pathSeparator + System.getProperty("java.class.path"));
         try (var server = ServerProcess.start(folder.resolve("home"), List.of(), options)) {
             var api = new ApiClient(server.address());
-            String before = api.get("/problems").body();
-            assertThat(found(TITLE, before)).isEqualTo("Coding · Onsite");
-            assertThat(found(PROBLEM, before)).isEqualTo("Two Sum");
+            Document before = Jsoup.parse(api.get("/problems").body());
+            assertThat(before.title()).isEqualTo("Coding · Onsite");
+            assertThat(before.select("#next").text()).isEqualTo("Two Sum");
 
             replace(source.resolve("templates/platform/web/layout.jte"), "· Onsite</title>", "· Edited</title>");
             Files.writeString(source.resolve("resources/onsite/static/onsite.css"), ".edited { color: red }");
             replace(content.resolve("problems/two-sum/problem.yaml"), "Two Sum", "Edited Sum");
 
-            String after = api.get("/problems").body();
-            assertThat(found(TITLE, after)).isEqualTo("Coding · Edited");
-            assertThat(found(PROBLEM, after)).isEqualTo("Edited Sum");
+            Document after = Jsoup.parse(api.get("/problems").body());
+            assertThat(after.title()).isEqualTo("Coding · Edited");
+            assertThat(after.select("#next").text()).isEqualTo("Edited Sum");
             // A browser keeps the old stylesheet, so the new one needs another address.
-            assertThat(found(STYLESHEET, after)).isNotEqualTo(found(STYLESHEET, before));
-            assertThat(api.get(found(STYLESHEET, after)).body()).isEqualTo(".edited { color: red }");
+            assertThat(stylesheet(after)).isNotEqualTo(stylesheet(before));
+            assertThat(api.get(stylesheet(after)).body()).isEqualTo(".edited { color: red }");
         }
     }
 
-    private static String found(String pattern, String page) {
-        Matcher match = Pattern.compile(pattern).matcher(page);
-        assertThat(match.find()).as(pattern).isTrue();
-        return match.group(1);
+    private static String stylesheet(Document page) {
+        return page.expectFirst("link[rel=stylesheet]").attr("href");
     }
 
     @Test

@@ -11,10 +11,9 @@ import java.time.Duration;
 import java.time.LocalDate;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import onsite.app.ApiClient;
 import onsite.app.FeatureRegistry;
+import onsite.app.Patterns;
 import onsite.app.Ran;
 import onsite.app.RecordedCandidate.MovedClock;
 import onsite.app.RecordedPractice;
@@ -131,11 +130,9 @@ final class ScriptedCandidate implements AutoCloseable {
                 context.content().resolve("problems").resolve(slug).resolve(name));
     }
 
-    /// The first group of the first match.
+    /// The last group of the first match.
     static String find(String text, String pattern) {
-        Matcher found = Pattern.compile(pattern).matcher(text);
-        assertThat(found.find()).as(() -> pattern + " in " + text).isTrue();
-        return found.group(1);
+        return Patterns.find(pattern, text);
     }
 
     @Override
