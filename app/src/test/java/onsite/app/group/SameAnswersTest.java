@@ -15,18 +15,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import onsite.app.ApiClient;
-import onsite.app.Patterns;
 import onsite.app.RecordedPractice;
 import onsite.app.RecordedVersion;
 import onsite.app.Server;
 import onsite.app.TestGroup;
+import org.jsoup.Jsoup;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,7 +33,6 @@ import org.junit.jupiter.api.io.TempDir;
 /// on PostgreSQL. Then they do the same in both, and get the same answers.
 @Tag("slow")
 @Timeout(300)
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SameAnswersTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final RecordedVersion RECORDED = new RecordedVersion(200);
@@ -48,11 +46,11 @@ class SameAnswersTest {
     private static Path temp;
 
     private static Path content;
-    private static String export;
-    private static Server own;
     private static TestGroup group;
-    private static ApiClient atHome;
-    private static ApiClient inGroup;
+
+    private Server own;
+    private ApiClient atHome;
+    private ApiClient inGroup;
 
     private interface Question<T> {
         T ask(ApiClient server) throws Exception;
@@ -61,21 +59,27 @@ class SameAnswersTest {
     @BeforeAll
     static void start() throws Exception {
         content = RecordedVersion.content(temp);
-        Path folder = RECORDED.open(RecordedVersion.Source.FOLDER, temp, content);
-        export = RecordedVersion.run(folder, content, "export", "-").out();
-        own = Server.start(RecordedVersion.surroundings(temp.resolve("own"), content), 0);
         group = TestGroup.start(temp.resolve("group"), content, Map.of(), RecordedVersion.MORNING);
+    }
+
+    @BeforeEach
+    void startWithAnEmptyJournal(@TempDir Path home) {
+        own = Server.start(RecordedVersion.surroundings(home, content), 0);
         atHome = new ApiClient(own);
-        inGroup = group.signedIn("Ines");
+        inGroup = group.signedIn("Member " + group.store().members().all().size());
+    }
+
+    @AfterEach
+    void stopOwnServer() {
+        own.close();
     }
 
     @AfterAll
     static void stop() {
         group.close();
-        own.close();
     }
 
-    private static <T> T same(String what, Question<T> question) throws Exception {
+    private <T> T same(String what, Question<T> question) throws Exception {
         T expected = question.ask(atHome);
         assertThat(question.ask(inGroup)).as(what).isEqualTo(expected);
         return expected;
@@ -87,13 +91,21 @@ class SameAnswersTest {
     }
 
     private static String imported(ApiClient server, String file) throws Exception {
-        return Patterns.find(
-                "(?s)id=\"imported\"(.*?)</form>", server.post("/import", file).body());
+        return Jsoup.parse(server.post("/import", file).body())
+                .expectFirst("#imported")
+                .html();
     }
 
     @Test
-    @Order(1)
-    void anImportShowsAndExportsTheSame() throws Exception {
+    void importedPracticeLooksTheSameAndBelongsToOneMember() throws Exception {
+        Path folder = RECORDED.open(RecordedVersion.Source.FOLDER, temp, content);
+        String export = RecordedVersion.run(folder, content, "export", "-").out();
+
+        anImportShowsAndExportsTheSame(export);
+        nobodyImportsWhatBelongsToAnotherMember(export);
+    }
+
+    private void anImportShowsAndExportsTheSame(String export) throws Exception {
         String imported = same("the import", server -> imported(server, export));
         assertThat(imported).contains("27 submissions");
         String exported =
@@ -112,10 +124,7 @@ class SameAnswersTest {
         assertAll(addresses.stream().map(address -> () -> same(address, server -> text(server, server.get(address)))));
     }
 
-    @Test
-    @Order(2)
-    void nobodyImportsWhatBelongsToAnotherMember() throws Exception {
-        inGroup.post("/import", export);
+    private void nobodyImportsWhatBelongsToAnotherMember(String export) throws Exception {
         ApiClient other = group.signedIn("Mallory");
         ObjectNode interviews = (ObjectNode) JSON.readTree(export);
         interviews.putArray("submissions");
@@ -159,7 +168,7 @@ class SameAnswersTest {
     }
 
     /// Compares what was stored, except for what is measured.
-    private static String judged(String body) throws Exception {
+    private String judged(String body) throws Exception {
         List<JsonNode> facts = same(body, server -> {
             String id = ApiClient.json(server.post("/api/v1/submissions", body))
                     .path("id")

@@ -15,20 +15,17 @@ import onsite.app.ApiClient;
 import onsite.app.Server;
 import onsite.app.TestContent;
 import onsite.app.TestContext;
+import org.jsoup.Jsoup;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Somebody writes a hit counter that many threads can use.
 @Tag("slow")
 @Timeout(300)
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ThreadingKataTest {
     private static final String PAGE = "/kata/hit-counter";
 
@@ -70,19 +67,39 @@ class ThreadingKataTest {
     }
 
     @Test
-    @Order(1)
-    void itIsListedFoundAndShown() throws Exception {
+    void itIsListedAndFound() throws Exception {
         assertThat(api.get("/practice").body()).contains("Concurrency", "/practice/kata");
         assertThat(api.get("/practice/kata").body()).contains("Hit Counter", PAGE);
         assertThat(api.get("/search?q=racing+counter").body()).contains(PAGE);
+    }
+
+    @Test
+    void aDeadlockTellsWhoHoldsWhatAndWhoWaits() throws Exception {
+        String kata = "dining-philosophers";
+        assertThat(submit(kata, version(kata, "broken/left-first-locks.java"), "WA"))
+                .contains("Deadlock", "still holds forks[0]")
+                .contains("waits for forks[1], which P1 holds")
+                .contains("waits for forks[0], which P0 holds");
+        assertThat(api.get("/submissions?for=kata:" + kata).body()).contains("Wrong Answer");
+    }
+
+    @Test
+    void aHitCounterGoesFromARaceToASolution() throws Exception {
+        itIsShownWithoutItsSolution();
+        aRaceIsShownAsTheShortestOrderThatLosesAHit();
+        codeThatDoesntCompileIsMarked();
+        aSolutionIsRatedAndLeadsToTheNextExercise();
+        anEarlierVersionShowsItsVerdictAndASubmissionCanBeLoaded();
+        katasCanBeSolvedInPython();
+    }
+
+    private void itIsShownWithoutItsSolution() throws Exception {
         assertThat(api.get(PAGE).body())
                 .contains("no hit may get lost", "Counts one hit.", "Show the solution")
                 .doesNotContain("incrementAndGet");
     }
 
-    @Test
-    @Order(2)
-    void aRaceIsShownAsTheShortestOrderThatLosesAHit() throws Exception {
+    private void aRaceIsShownAsTheShortestOrderThatLosesAHit() throws Exception {
         String page = submit("hit-counter", version("hit-counter", "broken/no-lock.java"), "WA");
 
         assertThat(page)
@@ -93,28 +110,14 @@ class ThreadingKataTest {
         assertThat(actual).contains("T2, line 6: writes hits: 1");
     }
 
-    @Test
-    @Order(3)
-    void aDeadlockTellsWhoHoldsWhatAndWhoWaits() throws Exception {
-        String kata = "dining-philosophers";
-        assertThat(submit(kata, version(kata, "broken/left-first-locks.java"), "WA"))
-                .contains("Deadlock", "still holds forks[0]")
-                .contains("waits for forks[1], which P1 holds")
-                .contains("waits for forks[0], which P0 holds");
-    }
-
-    @Test
-    @Order(4)
-    void codeThatDoesntCompileIsMarked() throws Exception {
+    private void codeThatDoesntCompileIsMarked() throws Exception {
         assertThat(submit("hit-counter", "final class HitCounter { void hit() { x++; } }", "CE"))
                 .contains("Doesn't compile", "Line 1");
         assertThat(submit("hit-counter", "final class HitCounter { void hit() {} }", "CE"))
                 .contains("Your code compiles, but it doesn");
     }
 
-    @Test
-    @Order(5)
-    void aSolutionIsRatedAndLeadsToTheNextExercise() throws Exception {
+    private void aSolutionIsRatedAndLeadsToTheNextExercise() throws Exception {
         String page = submit("hit-counter", version("hit-counter", "correct/reference.java"), "AC");
 
         assertThat(page)
@@ -126,9 +129,7 @@ class ThreadingKataTest {
         assertThat(api.form("/kata/nonsense/solution", Map.of()).statusCode()).isEqualTo(404);
     }
 
-    @Test
-    @Order(6)
-    void anEarlierVersionShowsItsVerdictAndASubmissionCanBeLoaded() throws Exception {
+    private void anEarlierVersionShowsItsVerdictAndASubmissionCanBeLoaded() throws Exception {
         String racy = version("hit-counter", "broken/no-lock.java");
         String draft = "/api/v1/drafts/kata:hit-counter/java";
         String saved = new ObjectMapper()
@@ -137,25 +138,23 @@ class ThreadingKataTest {
 
         assertThat(json(api.get(draft + "/earlier")).at("/earlier/0/verdict").asText())
                 .isEqualTo("WA");
-        assertThat(submit("hit-counter", racy, "WA"))
-                .contains(PAGE + "?language=java&amp;load=", "/submissions?for=kata:hit-counter");
+        assertThat(Jsoup.parse(submit("hit-counter", racy, "WA")).select("a").eachAttr("href"))
+                .anyMatch(link -> link.startsWith(PAGE + "?language=java&load="))
+                .contains("/submissions?for=kata:hit-counter");
         assertThat(api.get("/submissions?for=kata:hit-counter").body())
                 .contains("Accepted", "Wrong Answer", "Compile Error");
         assertThat(api.get("/submissions?for=kata:dining-philosophers").body())
-                .contains("Wrong Answer")
                 .doesNotContain("Accepted");
         assertThat(api.get("/submissions?for=kata:nonsense").statusCode()).isEqualTo(404);
     }
 
-    @Test
-    @Order(7)
-    void katasCanBeSolvedInPython() throws Exception {
-        assertThat(api.get(PAGE + "?language=python").body())
-                .contains("def hit(self)", "HitCounter.py", "value=\"python\"")
-                .doesNotContain("synchronized void hit()");
+    private void katasCanBeSolvedInPython() throws Exception {
+        String editor = api.get(PAGE + "?language=python").body();
+        assertThat(editor).contains("def hit(self)", "HitCounter.py").doesNotContain("synchronized void hit()");
+        assertThat(Jsoup.parse(editor).select("[name=language]").eachAttr("value"))
+                .contains("python");
         String page = submit("hit-counter", "python", version("hit-counter", "python/broken/no-lock.py"), "WA");
-        assertThat(page)
-                .contains("Lost update", "T1 overwrites what T2 wrote", "still has 0")
-                .contains("language-python", "self.hits += 1");
+        assertThat(page).contains("Lost update", "T1 overwrites what T2 wrote", "still has 0");
+        assertThat(Jsoup.parse(page).select(".language-python").text()).contains("self.hits += 1");
     }
 }

@@ -26,20 +26,19 @@ import onsite.app.platform.terminal.Terminal;
 import onsite.exercise.Judgement;
 import onsite.exercise.Verdict;
 import onsite.labs.LabResult;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Document;
+import org.jsoup.nodes.Element;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Somebody takes the like counter, in the browser and in a terminal.
 @Tag("slow")
 @Timeout(300)
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class LabTest {
     private static final String PAGE = "/lab/like-counter";
     private static final String FIRST = "lab:like-counter-stage-1";
@@ -48,22 +47,22 @@ class LabTest {
     private static final String SOLUTION = "stage-1/solution/like_counter.py";
 
     @TempDir
-    private static Path home;
+    private Path home;
 
     @TempDir
     private Path folder;
 
-    private static Server server;
-    private static ApiClient api;
+    private Server server;
+    private ApiClient api;
 
-    @BeforeAll
-    static void start() {
+    @BeforeEach
+    void start() {
         server = Server.start(TestContext.of(home, System.err), 0);
         api = new ApiClient(server.address());
     }
 
-    @AfterAll
-    static void stop() {
+    @AfterEach
+    void stop() {
         server.close();
     }
 
@@ -72,7 +71,7 @@ class LabTest {
     }
 
     /// @return the id
-    private static String submit(String stage, String file, String verdict) throws Exception {
+    private String submit(String stage, String file, String verdict) throws Exception {
         JsonNode judged = json(api.post("/api/v1/submissions", body(stage, file)));
         assertThat(judged.get("verdict").asText())
                 .as("%s", judged.get("failure"))
@@ -81,7 +80,7 @@ class LabTest {
     }
 
     /// Waits for the verdict.
-    private static String page(String id) throws Exception {
+    private String page(String id) throws Exception {
         api.get("/api/v1/submissions/" + id + "/events");
         return api.get(PAGE + "/submissions/" + id).body();
     }
@@ -98,8 +97,13 @@ class LabTest {
     }
 
     @Test
-    @Order(1)
-    void itIsListedFoundAndShownInEachLanguage() throws Exception {
+    void aNewcomerFindsTheLabAndLearnsAboutABug() throws Exception {
+        itIsListedFoundAndShownInEachLanguage();
+        hintsComeOneAtATime();
+        aBugIsToldAsAStoryThatReplays();
+    }
+
+    private void itIsListedFoundAndShownInEachLanguage() throws Exception {
         assertThat(api.get("/practice").body()).contains("Distributed systems", "/practice/lab");
         assertThat(api.get("/practice/lab").body())
                 .containsSubsequence("Start here", "Unique IDs", PAGE, "Like counter");
@@ -114,39 +118,48 @@ class LabTest {
                 .contains("1 passed, 0 failed");
     }
 
-    @Test
-    @Order(2)
-    void hintsComeOneAtATime() throws Exception {
+    private void hintsComeOneAtATime() throws Exception {
         assertThat(api.form(PAGE + "/hints/1?stage=1", Map.of()).statusCode()).isEqualTo(404);
         assertThat(api.form(PAGE + "/hints/0?stage=1", Map.of()).statusCode()).isEqualTo(303);
         assertThat(api.get(PAGE).body()).contains("1 of 3 shown", "Show hint 2");
     }
 
-    @Test
-    @Order(3)
-    void aBugIsToldAsAStoryThatReplays() throws Exception {
+    private void aBugIsToldAsAStoryThatReplays() throws Exception {
         String failed = submit(FIRST, BROKEN, "WA");
-        assertThat(api.get(PAGE).body()).contains("Bug found", "data-replay=\"" + failed);
+        Document editor = Jsoup.parse(api.get(PAGE).body());
+        assertThat(editor.text()).contains("Bug found");
+        assertThat(editor.select("[data-replay]").eachAttr("data-replay")).contains(failed);
         String again = api.form(PAGE + "/submissions/" + failed + "/replay", Map.of())
                 .headers()
                 .firstValue("Location")
                 .orElseThrow();
 
-        assertThat(page(failed)).contains("Bug found", "Reproduced with", "lost", "pill offending", "State at the end");
-        assertThat(page(again.substring(again.lastIndexOf('/') + 1)))
-                .contains("This story goes wrong", "pill offending");
+        String story = page(failed);
+        assertThat(story).contains("Bug found", "Reproduced with", "lost", "State at the end");
+        assertThat(Jsoup.parse(story).select(".pill.offending")).isNotEmpty();
+        String replay = page(again.substring(again.lastIndexOf('/') + 1));
+        assertThat(replay).contains("This story goes wrong");
+        assertThat(Jsoup.parse(replay).select(".pill.offending")).isNotEmpty();
     }
 
     @Tag("long")
     @Test
-    @Order(4)
-    void neitherAReplayNorTheSamplesPassAStage() throws Exception {
+    void aLabIsPassedStageByStage() throws Exception {
         String failed = submit(FIRST, BROKEN, "WA");
+        neitherAReplayNorTheSamplesPassAStage(failed);
+        theTerminalReplaysAnAttemptWithItsCodeOrAFix(failed);
+        aPassedStageOpensItsSolutionAndCarriesTheCodeOn();
+        theLastStageFinishesTheLab();
+        aMockRoundAsksALabThatIsNew();
+    }
+
+    private void neitherAReplayNorTheSamplesPassAStage(String failed) throws Exception {
         String replays = "/api/v1/submissions/" + failed + "/replays";
 
-        assertThat(page(json(api.post(replays, body(FIRST, SOLUTION))).get("id").asText()))
-                .contains("No bug in this story")
-                .doesNotContain("Start stage 2", "v-ac");
+        String replay =
+                page(json(api.post(replays, body(FIRST, SOLUTION))).get("id").asText());
+        assertThat(replay).contains("No bug in this story").doesNotContain("Start stage 2");
+        assertThat(Jsoup.parse(replay).select(".v-ac")).isEmpty();
         assertThat(page(json(api.post("/api/v1/runs", body(FIRST, SOLUTION)))
                         .get("id")
                         .asText()))
@@ -158,11 +171,7 @@ class LabTest {
         assertProblem(api.post(replays, body("lab:like-counter", SOLUTION)), 422, "Like counter, stage 1");
     }
 
-    @Tag("long")
-    @Test
-    @Order(5)
-    void theTerminalReplaysAnAttemptWithItsCodeOrAFix() throws Exception {
-        String failed = submit(FIRST, BROKEN, "WA");
+    private void theTerminalReplaysAnAttemptWithItsCodeOrAFix(String failed) throws Exception {
         Ran same = run(home, "lab", "replay", failed);
         Ran fixed = run(home, "lab", "replay", failed, LAB.resolve(SOLUTION).toString());
 
@@ -175,10 +184,8 @@ class LabTest {
         assertRefused(run(home, "lab", "record", "nonsense"), "There's no lab called");
     }
 
-    @Tag("long")
-    @Test
-    @Order(6)
-    void aPassedStageOpensItsSolutionAndCarriesTheCodeOn() throws Exception {
+    private void aPassedStageOpensItsSolutionAndCarriesTheCodeOn() throws Exception {
+        assertThat(api.form(PAGE + "/hints/0?stage=1", Map.of()).statusCode()).isEqualTo(303);
         String passed = submit(FIRST, SOLUTION, "AC");
 
         assertThat(page(passed)).contains("Onsite found no bug in", "Start stage 2", "Messages per request", "Ours");
@@ -196,17 +203,15 @@ class LabTest {
         assertProblem(api.post("/api/v1/submissions/" + passed + "/replays", body(FIRST, SOLUTION)), 409, "no story");
     }
 
-    @Tag("long")
-    @Test
-    @Order(7)
-    void theLastStageFinishesTheLab() throws Exception {
+    private void theLastStageFinishesTheLab() throws Exception {
         submit("lab:like-counter-stage-2", "stage-2/solution/like_counter.py", "AC");
         String last = submit("lab:like-counter", "stage-3/solution/like_counter.py", "AC");
 
-        assertThat(page(last))
-                .contains("Accepted", "again")
-                .containsSubsequence("Up next", "Unique IDs", "href=\"/lab/unique-ids\"")
-                .doesNotContain("Start stage");
+        String result = page(last);
+        assertThat(result).contains("Accepted", "again").doesNotContain("Start stage");
+        Element next = Jsoup.parse(result).expectFirst("section.next");
+        assertThat(next.text()).containsSubsequence("Up next", "Unique IDs");
+        assertThat(next.select("a").eachAttr("href")).contains("/lab/unique-ids");
         assertThat(api.get(PAGE).body())
                 .contains("Solved", "The same partition, twice", "What a strong candidate says")
                 .doesNotContain("stage-1/solution/");
@@ -214,9 +219,17 @@ class LabTest {
         assertThat(api.get("/submissions").body()).contains("Like counter, stage 2");
     }
 
+    private void aMockRoundAsksALabThatIsNew() throws Exception {
+        String round = api.form("/mocks/single", Map.of("type", "lab"))
+                .headers()
+                .firstValue("Location")
+                .orElseThrow();
+
+        assertThat(api.get(round).body()).contains("Unique IDs", "/lab/unique-ids");
+    }
+
     @Tag("long")
     @Test
-    @Order(8)
     void aLargeReplayIsExportedWholeAndLeftOutOfLists() throws Exception {
         var id = new SubmissionId(submit(FIRST, "stage-1/broken/passes-everything-on.py", "WA"));
         String replay =
@@ -247,7 +260,6 @@ class LabTest {
 
     @Tag("long")
     @Test
-    @Order(9)
     void aFileIsStartedAndJudgedStageByStage() throws Exception {
         Path directory = folder.resolve("like-counter");
         Path file = directory.resolve("like_counter.py");
@@ -284,17 +296,5 @@ class LabTest {
                 run(home, "watch", "--problem", "two-sum", "--stage", "1", file.toString()),
                 "--stage is for exercises with stages.");
         assertRefused(run(home, "start", "lab:nonsense", "--lang", "go"), "no starter code for lab:nonsense");
-    }
-
-    @Tag("long")
-    @Test
-    @Order(10)
-    void aMockRoundAsksALabThatIsNew() throws Exception {
-        String round = api.form("/mocks/single", Map.of("type", "lab"))
-                .headers()
-                .firstValue("Location")
-                .orElseThrow();
-
-        assertThat(api.get(round).body()).contains("Unique IDs", "/lab/unique-ids");
     }
 }

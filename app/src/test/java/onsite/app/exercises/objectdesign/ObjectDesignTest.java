@@ -25,20 +25,17 @@ import onsite.exercise.Slug;
 import onsite.objectdesign.DesignStage;
 import onsite.objectdesign.ObjectDesign;
 import onsite.objectdesign.ObjectDesignCatalog;
+import org.jsoup.Jsoup;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Somebody works on the parking lot, from the first requirement to the last.
 @Tag("slow")
 @Timeout(300)
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ObjectDesignTest {
     private static final String PAGE = "/object/parking-lot";
     private static final ObjectDesign LOT = Objects.requireNonNull(
@@ -74,44 +71,42 @@ class ObjectDesignTest {
     }
 
     @Test
-    @Order(1)
-    void itBeginsWithTheFirstRequirement() throws Exception {
+    void itIsListedAndFound() throws Exception {
         assertThat(api.get("/practice").body()).contains("Object-oriented design", "/practice/object");
         assertThat(api.get("/practice/object").body()).contains(PAGE);
-        assertThat(api.get(PAGE + "?stage=3").body())
-                .contains("Design a parking garage", "class ParkingLot implements Garage")
-                .doesNotContain("charge by the hour");
+        assertThat(api.get("/search?q=parking+garage").body()).contains(PAGE);
     }
 
     @Test
-    @Order(2)
     void answersAndHintsComeOneAtATime() throws Exception {
-        assertThat(api.get(PAGE).body())
+        String chat = "/object/chat";
+        assertThat(api.get(chat).body())
                 .contains("/clarifications/0?stage=1", "Show hint 1")
-                .doesNotContain("one list of spots");
-        api.form(PAGE + "/clarifications/0?stage=1", Map.of());
-        api.form(PAGE + "/hints/0?stage=1", Map.of());
+                .doesNotContain("Keep everything in memory");
+        api.form(chat + "/clarifications/0?stage=1", Map.of());
+        api.form(chat + "/hints/0?stage=1", Map.of());
 
-        assertThat(api.get(PAGE).body())
-                .contains("one list of spots", "/clarifications/1?stage=1", "1 of 4 shown")
-                .doesNotContain("Which class should know", "/clarifications/0?");
-        assertThat(api.form(PAGE + "/hints/3?stage=1", Map.of()).statusCode()).isEqualTo(404);
+        assertThat(api.get(chat).body())
+                .contains("Keep everything in memory", "/clarifications/1?stage=1", "1 of 3 shown")
+                .doesNotContain("Think of letters", "/clarifications/0?");
+        assertThat(api.form(chat + "/hints/2?stage=1", Map.of()).statusCode()).isEqualTo(404);
     }
 
     @Test
-    @Order(10)
     void hintsAreWordedForTheLanguageInTheEditor() throws Exception {
         api.form(PAGE + "/hints/0?stage=1", Map.of());
         api.form(PAGE + "/hints/1?stage=1", Map.of());
 
-        assertThat(api.get(PAGE + "?stage=1&language=go").body())
-                .contains("Which type should know", "/hints/2?stage=1&amp;language=go")
+        String go = api.get(PAGE + "?stage=1&language=go").body();
+        assertThat(go)
+                .contains("Which type should know")
                 .doesNotContain("Which class should know", "an enum instead of subclasses");
+        assertThat(Jsoup.parse(go).select("form").eachAttr("action"))
+                .contains(PAGE + "/hints/2?stage=1&language=go");
         assertThat(api.get(PAGE + "?stage=1&language=java").body()).contains("Which class should know");
     }
 
     @Test
-    @Order(3)
     void aFailureIsToldAsAStory() throws Exception {
         DesignStage.Wrong wrong = stage(1).wrong().getFirst();
 
@@ -127,69 +122,7 @@ class ObjectDesignTest {
     }
 
     @Test
-    @Order(4)
-    void aPassedStageChangesTheRequirement() throws Exception {
-        var run = Map.of("problem", "object:parking-lot-stage-1", "language", "java", "files", stage(1).reference());
-        JsonNode samples = json(api.post("/api/v1/runs", new ObjectMapper().writeValueAsString(run)));
-        assertThat(api.get(PAGE + "/submissions/" + samples.get("id").textValue())
-                        .body())
-                .contains("Samples passed")
-                .doesNotContain("Stage 1 passed", "Start stage 2");
-
-        assertThat(submit("object:parking-lot-stage-1", stage(1).reference(), "AC"))
-                .contains("Stage 1 passed", "charge by the hour", "Start stage 2");
-
-        assertThat(api.get(PAGE).body()).contains("charge by the hour", "class Spots");
-        assertThat(api.get("/submissions").body()).contains("Parking lot, stage 1");
-        assertThat(submit("object:parking-lot-stage-2", stage(2).tangled(), "AC"))
-                .contains("Stage 2 passed", "A good design", "Changes in ParkingLot.java")
-                .contains("statements of your old code", "Formatting and comments");
-    }
-
-    @Test
-    @Order(5)
-    void whatPassedBeforeAndFailsNowIsNamed() throws Exception {
-        var files = new TreeMap<>(stage(3).reference());
-        files.putAll(Map.of("Spots.java", stage(1).wrong().getFirst().files().get("Spots.java")));
-
-        assertThat(submit("object:parking-lot-stage-3", files, "WA"))
-                .contains("Passed in stage 2, fails now", "A car leaves the large spot to the van");
-    }
-
-    @Test
-    @Order(6)
-    void theDesignIsReviewedBelowTheVerdict() throws Exception {
-        String page = submit("object:parking-lot-stage-3", stage(3).tangled(), "AC");
-
-        assertThat(page.substring(page.indexOf("Stage 3 passed")))
-                .contains("Design review", "Open–closed principle", "A new Size changes")
-                .contains("data-file=\"ParkingLot.java\" data-line=\"13\"");
-        assertThat(submit("object:parking-lot-stage-3", stage(3).reference(), "AC"))
-                .doesNotContain("Design review");
-    }
-
-    @Test
-    @Order(7)
-    void theLastStageFinishesTheExercise() throws Exception {
-        assertThat(api.get(PAGE).body()).doesNotContain("What a strong candidate says");
-        assertThat(submit("object:parking-lot", stage(4).reference(), "AC"))
-                .contains("All 4 stages passed", "Up next", "Compare solutions", "see this problem again");
-
-        assertThat(api.get(PAGE + "?stage=1").body())
-                .contains("What a strong candidate says", "A good design at stage 1");
-        assertThat(api.get("/practice/object").body()).contains("Done once");
-        for (String id : List.of("object:parking-lot-stage-4", "object:parking-lot-stage-9")) {
-            assertThat(api.post("/api/v1/submissions", ApiClient.body(id, "java", "class A {}"))
-                            .statusCode())
-                    .isEqualTo(404);
-        }
-    }
-
-    @Test
-    @Order(8)
-    void theRestOfOnsiteKnowsIt() throws Exception {
-        assertThat(api.get("/search?q=parking+garage").body()).contains(PAGE);
-        assertThat(api.get("/submissions").body()).contains("Parking lot, stage 2");
+    void aPlanHasObjectDesignsAndThoseInJavaOnlyAreMarked() throws Exception {
         var target = Map.of(
                 "company",
                 "microsoft",
@@ -207,8 +140,75 @@ class ObjectDesignTest {
     }
 
     @Test
-    @Order(9)
-    void anExportTakesItAlong(@TempDir Path other) throws Exception {
+    void aParkingLotGrowsFromTheFirstRequirementToTheLast(@TempDir Path other) throws Exception {
+        itBeginsWithTheFirstRequirement();
+        aPassedStageChangesTheRequirement();
+        whatPassedBeforeAndFailsNowIsNamed();
+        theDesignIsReviewedBelowTheVerdict();
+        theLastStageFinishesTheExercise();
+        anExportTakesItAlong(other);
+    }
+
+    private void itBeginsWithTheFirstRequirement() throws Exception {
+        assertThat(api.get(PAGE + "?stage=3").body())
+                .contains("Design a parking garage", "class ParkingLot implements Garage")
+                .doesNotContain("charge by the hour");
+    }
+
+    private void aPassedStageChangesTheRequirement() throws Exception {
+        var run = Map.of("problem", "object:parking-lot-stage-1", "language", "java", "files", stage(1).reference());
+        JsonNode samples = json(api.post("/api/v1/runs", new ObjectMapper().writeValueAsString(run)));
+        assertThat(api.get(PAGE + "/submissions/" + samples.get("id").textValue())
+                        .body())
+                .contains("Samples passed")
+                .doesNotContain("Stage 1 passed", "Start stage 2");
+
+        assertThat(submit("object:parking-lot-stage-1", stage(1).reference(), "AC"))
+                .contains("Stage 1 passed", "charge by the hour", "Start stage 2");
+
+        assertThat(api.get(PAGE).body()).contains("charge by the hour", "class Spots");
+        assertThat(api.get("/submissions").body()).contains("Parking lot, stage 1");
+        assertThat(submit("object:parking-lot-stage-2", stage(2).tangled(), "AC"))
+                .contains("Stage 2 passed", "A good design", "Changes in ParkingLot.java")
+                .contains("statements of your old code", "Formatting and comments");
+        assertThat(api.get("/submissions").body()).contains("Parking lot, stage 2");
+    }
+
+    private void whatPassedBeforeAndFailsNowIsNamed() throws Exception {
+        var files = new TreeMap<>(stage(3).reference());
+        files.putAll(Map.of("Spots.java", stage(1).wrong().getFirst().files().get("Spots.java")));
+
+        assertThat(submit("object:parking-lot-stage-3", files, "WA"))
+                .contains("Passed in stage 2, fails now", "A car leaves the large spot to the van");
+    }
+
+    private void theDesignIsReviewedBelowTheVerdict() throws Exception {
+        String page = submit("object:parking-lot-stage-3", stage(3).tangled(), "AC");
+
+        assertThat(page.substring(page.indexOf("Stage 3 passed")))
+                .contains("Design review", "Open–closed principle", "A new Size changes");
+        assertThat(Jsoup.parse(page).select("#evidence [data-file=ParkingLot.java][data-line=13]"))
+                .isNotEmpty();
+        assertThat(submit("object:parking-lot-stage-3", stage(3).reference(), "AC"))
+                .doesNotContain("Design review");
+    }
+
+    private void theLastStageFinishesTheExercise() throws Exception {
+        assertThat(api.get(PAGE).body()).doesNotContain("What a strong candidate says");
+        assertThat(submit("object:parking-lot", stage(4).reference(), "AC"))
+                .contains("All 4 stages passed", "Up next", "Compare solutions", "see this problem again");
+
+        assertThat(api.get(PAGE + "?stage=1").body())
+                .contains("What a strong candidate says", "A good design at stage 1");
+        assertThat(api.get("/practice/object").body()).contains("Done once");
+        for (String id : List.of("object:parking-lot-stage-4", "object:parking-lot-stage-9")) {
+            assertThat(api.post("/api/v1/submissions", ApiClient.body(id, "java", "class A {}"))
+                            .statusCode())
+                    .isEqualTo(404);
+        }
+    }
+
+    private void anExportTakesItAlong(Path other) throws Exception {
         Path file = other.resolve("onsite.json");
 
         assertThat(run(home, "export", file.toString()).err()).startsWith("Wrote");

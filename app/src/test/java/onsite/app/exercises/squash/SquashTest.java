@@ -22,18 +22,16 @@ import onsite.app.TestContext;
 import onsite.app.platform.submissions.InitialEditorCode;
 import onsite.codebase.squash.BugSquash;
 import onsite.codebase.squash.SquashCatalog;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /// One candidate's way through a bug squash.
 @Tag("slow")
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class SquashTest {
     private static final String PAGE = "/squash/bank-import";
     private static final String DRAFT = "/api/v1/drafts/squash:bank-import/python";
@@ -134,18 +132,13 @@ final class SquashTest {
     }
 
     @Test
-    @Order(1)
-    void itIsListedFoundAndShownWithoutItsAnswer() throws Exception {
+    void itIsListedAndFound() throws Exception {
         assertThat(api.get("/practice/levels").body()).contains(PAGE);
         assertThat(api.get("/search?q=debugging").body()).contains(PAGE);
-        assertThat(api.get(PAGE).body())
-                .contains("214 payments", "Statements often overlap", "Show the solution")
-                .doesNotContain("consumed only once", "the case from the report");
         assertThat(api.get("/squash/bank-imprt").body()).contains("did you mean bank-import");
     }
 
     @Test
-    @Order(2)
     void runShowsOwnTestsAndInputs() throws Exception {
         var files = new TreeMap<>(SQUASH.starter());
         files.put(BugSquash.TESTS, OWN_TEST);
@@ -158,52 +151,6 @@ final class SquashTest {
     }
 
     @Test
-    @Order(3)
-    void aHiddenTestIsOnlyNamed() throws Exception {
-        assertThat(send("submissions", body(SQUASH.starter()), "WA"))
-                .contains("A hidden test fails: “the case from the report”")
-                .doesNotContain("Cafe Luna");
-    }
-
-    @Test
-    @Order(4)
-    void changesAreShownFromTheDraft() throws Exception {
-        assertThat(api.get(PAGE).body()).contains("You haven't changed anything yet.");
-        saveDraft(fixed());
-        assertThat(api.get(PAGE).body()).contains("Lines removed and added in filters.py");
-    }
-
-    @Test
-    @Order(5)
-    void aMockRoundStartsOverAndIsDecidedByTheSubmission() throws Exception {
-        String round = startRound();
-
-        assertThat(api.get(round).body()).contains("id=\"editor\"", "id=\"talk-log\"", "214 payments");
-        assertThat(api.get(PAGE).body()).contains("role=\"timer\"");
-        assertThat(api.get(PAGE).body()).contains("You haven't changed anything yet.", "when your mock round is over");
-        assertThat(api.get(DRAFT).statusCode()).isEqualTo(409);
-        assertThat(send("submissions", body(fixed()), "AC")).contains("All 13 tests passed.");
-        assertThat(debrief(round)).contains("Your code is right.").doesNotContain("The last hint");
-        assertThat(api.get(DRAFT).body()).contains("return list(payments)");
-        assertThat(api.get(PAGE).body()).contains("Solved", "consumed only once", "Close, but wrong");
-    }
-
-    @Test
-    @Order(6)
-    void hintsComeInOrderAndTheLastOneCostsTheRound() throws Exception {
-        String round = startRound();
-        assertThat(api.form(PAGE + "/hints/2", Map.of()).statusCode()).isEqualTo(409);
-        assertThat(api.form(PAGE + "/hints/3", Map.of()).statusCode()).isEqualTo(404);
-        for (int hint = 0; hint < 3; hint++) {
-            api.form(PAGE + "/hints/" + hint, Map.of());
-        }
-        send("submissions", body(fixed()), "AC");
-
-        assertThat(debrief(round)).contains("The third hint gave it away.");
-    }
-
-    @Test
-    @Order(7)
     void stripesRoundAsksIt() throws Exception {
         String loop = api.form("/mocks", Map.of("company", "stripe", "level", "senior", "seed", "1"))
                 .headers()
@@ -215,8 +162,83 @@ final class SquashTest {
     }
 
     @Test
-    @Order(8)
-    void anExportHasTheDraftWithItsTests() throws Exception {
+    void theTerminalMakesAFolderAndJudgesIt() throws Exception {
+        Path data = folder.resolve("data");
+        Path program = folder.resolve("bank-import");
+        String[] start = {"start", "squash:bank-import", "--dir", program.toString()};
+
+        assertThat(run(data, start).out()).contains(program.resolve("REPORT.md").toString());
+        assertThat(run(data, start).err()).contains("already exists");
+        assertThat(run(data, "start", "squash:bank-import", "--lang", "go").err())
+                .contains("is in Python");
+        Files.writeString(program.resolve(BugSquash.TESTS), OWN_TEST);
+        Ran broken = run(data, "judge", program.toString());
+        assertThat(broken.exit()).isEqualTo(1);
+        assertThat(broken.out()).contains("the case from the report", "✗ March", "-   2025-03-01");
+
+        Files.writeString(program.resolve("filters.py"), fixed().getOrDefault("filters.py", ""));
+        Ran repaired = run(data, "judge", program.resolve("filters.py").toString());
+        assertThat(repaired.out()).contains("✓ Accepted", "✓ March");
+    }
+
+    @Test
+    void aCandidateGoesFromTheReportToTheFix() throws Exception {
+        itIsShownWithoutItsAnswer();
+        aHiddenTestIsOnlyNamed();
+        changesAreShownFromTheDraft();
+        aMockRoundStartsOverAndIsDecidedByTheSubmission();
+        hintsComeInOrderAndTheLastOneCostsTheRound();
+        anExportHasTheDraftWithItsTests();
+        itsChapterNamesItsLanguage();
+    }
+
+    private void itIsShownWithoutItsAnswer() throws Exception {
+        assertThat(api.get(PAGE).body())
+                .contains("214 payments", "Statements often overlap", "Show the solution")
+                .doesNotContain("consumed only once", "the case from the report");
+    }
+
+    private void aHiddenTestIsOnlyNamed() throws Exception {
+        assertThat(send("submissions", body(SQUASH.starter()), "WA"))
+                .contains("A hidden test fails: “the case from the report”")
+                .doesNotContain("Cafe Luna");
+    }
+
+    private void changesAreShownFromTheDraft() throws Exception {
+        assertThat(api.get(PAGE).body()).contains("You haven't changed anything yet.");
+        saveDraft(fixed());
+        assertThat(api.get(PAGE).body()).contains("Lines removed and added in filters.py");
+    }
+
+    private void aMockRoundStartsOverAndIsDecidedByTheSubmission() throws Exception {
+        String round = startRound();
+
+        Document room = Jsoup.parse(api.get(round).body());
+        assertThat(room.select("#editor")).isNotEmpty();
+        assertThat(room.select("#talk-log")).isNotEmpty();
+        assertThat(room.text()).contains("214 payments");
+        assertThat(Jsoup.parse(api.get(PAGE).body()).select("[role=timer]")).isNotEmpty();
+        assertThat(api.get(PAGE).body()).contains("You haven't changed anything yet.", "when your mock round is over");
+        assertThat(api.get(DRAFT).statusCode()).isEqualTo(409);
+        assertThat(send("submissions", body(fixed()), "AC")).contains("All 13 tests passed.");
+        assertThat(debrief(round)).contains("Your code is right.").doesNotContain("The last hint");
+        assertThat(api.get(DRAFT).body()).contains("return list(payments)");
+        assertThat(api.get(PAGE).body()).contains("Solved", "consumed only once", "Close, but wrong");
+    }
+
+    private void hintsComeInOrderAndTheLastOneCostsTheRound() throws Exception {
+        String round = startRound();
+        assertThat(api.form(PAGE + "/hints/2", Map.of()).statusCode()).isEqualTo(409);
+        assertThat(api.form(PAGE + "/hints/3", Map.of()).statusCode()).isEqualTo(404);
+        for (int hint = 0; hint < 3; hint++) {
+            api.form(PAGE + "/hints/" + hint, Map.of());
+        }
+        send("submissions", body(fixed()), "AC");
+
+        assertThat(debrief(round)).contains("The third hint gave it away.");
+    }
+
+    private void anExportHasTheDraftWithItsTests() throws Exception {
         saveDraft(fixed());
         Path file = export(home);
         Path other = folder.resolve("other");
@@ -225,30 +247,8 @@ final class SquashTest {
         assertThat(Files.readString(export(other))).contains("squash:bank-import", "//// tests.txt", "Ferry");
     }
 
-    @Test
-    @Order(9)
-    void theTerminalMakesAFolderAndJudgesIt() throws Exception {
-        Path program = folder.resolve("bank-import");
-        String[] start = {"start", "squash:bank-import", "--dir", program.toString()};
-
-        assertThat(run(home, start).out()).contains(program.resolve("REPORT.md").toString());
-        assertThat(run(home, start).err()).contains("already exists");
-        assertThat(run(home, "start", "squash:bank-import", "--lang", "go").err())
-                .contains("is in Python");
-        Files.writeString(program.resolve(BugSquash.TESTS), OWN_TEST);
-        Ran broken = run(home, "judge", program.toString());
-        assertThat(broken.exit()).isEqualTo(1);
-        assertThat(broken.out()).contains("the case from the report", "✗ March", "-   2025-03-01");
-
-        Files.writeString(program.resolve("filters.py"), fixed().getOrDefault("filters.py", ""));
-        Ran repaired = run(home, "judge", program.resolve("filters.py").toString());
-        assertThat(repaired.out()).contains("✓ Accepted", "✓ March");
-    }
-
     /// Until it's solved, it's in the panel above the list.
-    @Test
-    @Order(99)
-    void itsChapterNamesItsLanguage() throws Exception {
+    private void itsChapterNamesItsLanguage() throws Exception {
         assertThat(api.get("/practice/levels").body()).contains("Bug squashes in Python");
     }
 }

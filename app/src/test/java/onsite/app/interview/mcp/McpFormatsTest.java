@@ -8,6 +8,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -32,18 +33,18 @@ import onsite.app.platform.rounds.RoundPlan;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.store.SessionId;
 import onsite.catalog.snapshot.LoadedContent;
+import onsite.coach.memory.StudyDay;
 import onsite.codebase.review.ReviewRound;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.RoundType;
 import onsite.interviewer.Brief;
+import org.jsoup.Jsoup;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,13 +53,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// An app holds the conversation of each format in which the candidate works in the browser.
 @Tag("slow")
-@Tag("long")
 @Timeout(600)
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class McpFormatsTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final RoundFormats FORMATS = Feature.formats(FeatureRegistry.ALL);
     private static final String PLAN = "My plan is to go through the data once, and keep what I need in one place.";
+    private static final String CHEAP = "sql";
     private static final String FIX = "Handle the empty case first.";
 
     @TempDir
@@ -83,16 +83,37 @@ class McpFormatsTest {
         server.close();
     }
 
-    static List<String> formats() {
-        return List.of(
-                "levels", "integration", "squash", "sql", "object-design", "threads", "lab", "reviews", "assisted");
+    /// A new target overrides the language of earlier submissions. Python alone would rule out the only assisted
+    /// exercise, and change the wording of the statements.
+    @BeforeEach
+    void preferJava() throws Exception {
+        String date = StudyDay.of(Instant.now(), ZoneId.systemDefault())
+                .plusWeeks(1)
+                .toString();
+        post(
+                "/plan",
+                Map.of("company", "stripe", "level", "senior", "date", date, "hours", "2", "language", "java,python"));
     }
 
-    /// Comes before any submission in Python, which would rule out the only assisted exercise.
-    @Order(1)
+    static List<String> otherFormats() {
+        return List.of("levels", "integration", "squash", "object-design", "threads", "lab", "reviews", "assisted");
+    }
+
+    @Test
+    void aSqlRoundGoesFromTheBrowserToTheDebrief() throws Exception {
+        aNewRoundSendsTheCandidateToTheBrowser(CHEAP);
+        theConversationGoesFromAFactToTheDebrief(CHEAP);
+    }
+
+    @Tag("long")
     @ParameterizedTest
-    @MethodSource("formats")
-    void aNewRoundSendsTheCandidateToTheBrowser(String format) {
+    @MethodSource("otherFormats")
+    void everyOtherFormatDoesToo(String format) throws Exception {
+        aNewRoundSendsTheCandidateToTheBrowser(format);
+        theConversationGoesFromAFactToTheDebrief(format);
+    }
+
+    private void aNewRoundSendsTheCandidateToTheBrowser(String format) {
         String opening = McpApp.result(client, "start_round", Map.of("kind", format), false);
         String id = Patterns.find("The round's id is (\\w+)", opening);
 
@@ -102,11 +123,7 @@ class McpFormatsTest {
                 .contains("answer_follow_ups");
     }
 
-    /// Also comes before those submissions, which would make Python the language of the statements.
-    @Order(2)
-    @ParameterizedTest
-    @MethodSource("formats")
-    void theConversationGoesFromAFactToTheDebrief(String format) throws Exception {
+    private void theConversationGoesFromAFactToTheDebrief(String format) throws Exception {
         var interview = new Interview(format);
         interview.askAndTakeAHint();
         interview.say(PLAN, Map.of());
@@ -119,6 +136,7 @@ class McpFormatsTest {
         assertThat(interview.page()).contains(FIX, "counted as a hint");
     }
 
+    @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"squash", "sql", "levels"})
     void theAppFollowsTheWorkFromAWrongDraftToAPass(String format) throws Exception {
@@ -145,6 +163,7 @@ class McpFormatsTest {
         assertThat(interview.endAndRead()).contains("The whole debrief");
     }
 
+    @Tag("long")
     @Test
     void endingAnOpenReviewTakesASecondCall() throws Exception {
         var interview = new Interview("reviews");
@@ -285,8 +304,9 @@ class McpFormatsTest {
             assertThat(call("submit_reading", Map.of("reply", ScriptedReader.CONVINCED.reply(request))))
                     .contains("confirmed the transcript");
             String reading = "/read/round/" + id;
-            String version = Patterns.find(
-                    "name=\"version\" value=\"(\\w+)\"", api.get(reading).body());
+            String version = Jsoup.parse(api.get(reading).body())
+                    .expectFirst("[name=version]")
+                    .val();
             post(reading + "/confirm", Map.of("version", version));
             if (room.isEmpty()) {
                 post(state().address() + "/predict", Map.of("guess", "yes"));

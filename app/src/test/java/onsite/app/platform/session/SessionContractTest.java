@@ -36,13 +36,12 @@ import onsite.app.platform.web.Html;
 import onsite.coach.memory.Rating;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -50,12 +49,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// The promises that hold for every type of timed session. A new type adds a [SessionScript].
 ///
-/// All tests share one server. The test of the plan comes first, because it needs exercises that were never rated.
+/// The tests share one server, except for the test of the plan, which needs exercises that were never rated.
 /// [PermissionsTest] tries each route of a session as another person.
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("slow")
 final class SessionContractTest {
-    private static final String DEBRIEF = "id=\"score\"";
+    private static final String DEBRIEF = "#score";
 
     /// Enough for the forms of every type to get past their checks.
     private static final Map<String, String> ANY_FORM = Map.ofEntries(
@@ -84,19 +82,24 @@ final class SessionContractTest {
     private static Server server;
     private static Server elsewhere;
     private static Candidate candidate;
+    private static Candidate planner;
     private static Handle database;
 
     @BeforeAll
     static void start() {
         clock.setLocal("2026-11-02T09:00:00");
-        CommandContext context = context("here");
+        CommandContext context = context("here", clock);
         server = Server.start(context, 0);
-        elsewhere = Server.start(context("elsewhere"), 0);
+        elsewhere = Server.start(context("elsewhere", clock), 0);
         candidate = new Candidate(server, clock);
         database = Jdbi.open("jdbc:sqlite:" + context.home().database());
+
+        var plannerClock = new MovedClock();
+        plannerClock.setLocal("2026-11-02T09:00:00");
+        planner = new Candidate(Server.start(context("planner", plannerClock), 0), plannerClock);
     }
 
-    private static CommandContext context(String home) {
+    private static CommandContext context(String home, MovedClock time) {
         CommandContext usual = TestContext.of(homes.resolve(home), System.err);
         return new CommandContext(
                 usual.terminal(),
@@ -104,13 +107,14 @@ final class SessionContractTest {
                 usual.userHome(),
                 usual.content(),
                 Optional.of(homes.resolve("content.snapshot")),
-                clock,
+                time,
                 usual.features());
     }
 
     @AfterAll
     static void stop() {
         database.close();
+        planner.server().close();
         elsewhere.close();
         server.close();
     }
@@ -121,7 +125,7 @@ final class SessionContractTest {
         Stream<String> kinds = server.web().router().allHttpHandlers().stream()
                 .map(parsed -> parsed.endpoint)
                 .filter(endpoint -> endpoint.handler.getClass().getNestHost() == SessionRunner.class)
-                .map(endpoint -> first("^/([^/]+)", endpoint.path))
+                .map(endpoint -> Patterns.find("^/([^/]+)", endpoint.path))
                 .distinct();
 
         assertThat(Stream.of(SessionScript.values()).map(type -> type.exercise().kind()))
@@ -131,15 +135,17 @@ final class SessionContractTest {
 
     @ParameterizedTest
     @EnumSource
-    @Order(1)
     void aFinishedSessionCountsInProgressAndIsNoLongerDue(SessionScript type) throws Exception {
-        clock.pass(Duration.ofDays(1));
-        Instant longAgo = clock.instant().minus(Duration.ofDays(30));
-        candidate.journal().done().add(PracticeEntry.rated(type.exercise(), Rating.AGAIN, Duration.ZERO, longAgo));
+        planner.clock().pass(Duration.ofDays(1));
+        Instant longAgo = planner.clock().instant().minus(Duration.ofDays(30));
+        planner.journal().done().add(PracticeEntry.rated(type.exercise(), Rating.AGAIN, Duration.ZERO, longAgo));
         assertThat(stateOnTodaysList(type)).doesNotContain("done");
         assertThat(progressToday()).contains("no practice");
 
-        finish(type, worked(type));
+        String room = type.start(planner);
+        type.work(planner, room);
+        planner.post(type.lastForm(planner, room));
+        guess(planner, type, room);
 
         assertThat(stateOnTodaysList(type)).contains("done");
         assertThat(progressToday()).doesNotContain("no practice");
@@ -148,10 +154,10 @@ final class SessionContractTest {
     @ParameterizedTest
     @EnumSource
     void searchFindsTheExercise(SessionScript type) throws Exception {
-        String name = new Html(first("<title>(.*?)(?: . Onsite)?</title>", candidate.get(type.startPage()))).plain();
+        String name = page(type.startPage()).title().replace(" · Onsite", "");
+        Document results = page("/search?q=" + URLEncoder.encode(name, StandardCharsets.UTF_8));
 
-        assertThat(candidate.get("/search?q=" + URLEncoder.encode(name, StandardCharsets.UTF_8)))
-                .contains("href=\"" + type.startPage() + "\"");
+        assertThat(results.select("a").eachAttr("href")).contains(type.startPage());
     }
 
     @ParameterizedTest
@@ -178,13 +184,14 @@ final class SessionContractTest {
         candidate.post(end);
         if (type.guessPath().isPresent()) {
             assertHidden(type, room);
-            guess(type, room);
+            guess(candidate, type, room);
         }
 
-        assertThat(candidate.get(room)).contains(DEBRIEF);
+        assertThat(page(room).select(DEBRIEF)).isNotEmpty();
         if (type == SessionScript.SYSTEM_DESIGN) {
             assertThat(text(room)).as("before the follow-ups").doesNotContain(type.solution());
-            candidate.post(new Form(Patterns.find("action=\"([^\"]+/waive)\"", candidate.get(room)), Map.of()));
+            String waive = page(room).expectFirst("main form[action$=/waive]").attr("action");
+            candidate.post(new Form(waive, Map.of()));
         }
         assertThat(text(room)).contains(type.solution());
         assertThat(linkOnStartPage(type, room)).doesNotContain("Continue", "Unfinished");
@@ -249,7 +256,7 @@ final class SessionContractTest {
 
         finish(type, room);
 
-        assertThat(candidate.get(room)).contains(DEBRIEF);
+        assertThat(page(room).select(DEBRIEF)).isNotEmpty();
         assertEndedOnce(type, room, before, 0);
     }
 
@@ -284,7 +291,7 @@ final class SessionContractTest {
     @EnumSource
     void aDamagedEventFailsNoPage(SessionScript type) throws Exception {
         String room = finish(type, worked(type));
-        List<Long> rows = database.select("select n from entries where id = ? order by n", first("(\\w+)$", room))
+        List<Long> rows = database.select("select n from entries where id = ? order by n", Patterns.find("(\\w+)$", room))
                 .mapTo(Long.class)
                 .list();
         List<String> failures = new ArrayList<>();
@@ -328,13 +335,13 @@ final class SessionContractTest {
     /// Goes on to the debrief, and returns its URL.
     private static String finish(SessionScript type, String room) throws Exception {
         candidate.post(type.lastForm(candidate, room));
-        guess(type, room);
+        guess(candidate, type, room);
         return room;
     }
 
-    private static void guess(SessionScript type, String room) throws Exception {
+    private static void guess(Candidate guesser, SessionScript type, String room) throws Exception {
         if (type.guessPath().isPresent()) {
-            candidate.post(new Form(room + type.guessPath().get(), Map.of("guess", "yes")));
+            guesser.post(new Form(room + type.guessPath().get(), Map.of("guess", "yes")));
         }
     }
 
@@ -373,7 +380,7 @@ final class SessionContractTest {
     private static void assertHidden(SessionScript type, String room) throws Exception {
         for (String address : List.of(room, type.startPage())) {
             String page = candidate.get(address);
-            assertThat(page).doesNotContain(DEBRIEF);
+            assertThat(Jsoup.parse(page).select(DEBRIEF)).isEmpty();
             assertThat(new Html(page).plain()).doesNotContain(type.solution());
         }
     }
@@ -385,32 +392,36 @@ final class SessionContractTest {
                 .list();
     }
 
+    private static Document page(String address) throws Exception {
+        return Jsoup.parse(candidate.get(address));
+    }
+
     private static String text(String address) throws Exception {
         return new Html(candidate.get(address)).plain();
     }
 
     /// Leaves out the recommended next exercise.
     private static String debrief(Candidate reader, String room) throws Exception {
-        String page = reader.get(room);
-        return first("(id=\"outcome\".*?)</section>", page) + first("(" + DEBRIEF + ".*)</main>", page);
+        Document page = Jsoup.parse(reader.get(room));
+        assertThat(page.select(DEBRIEF)).isNotEmpty();
+        return page.select(".debrief > section, .debrief > aside").outerHtml();
     }
 
     private static String linkOnStartPage(SessionScript type, String room) throws Exception {
-        return first("href=\"" + room + "\">(.*?)</a>", candidate.get(type.startPage()));
+        return page(type.startPage()).expectFirst("a[href='" + room + "']").text();
     }
 
     private static String stateOnTodaysList(SessionScript type) throws Exception {
-        return first(
-                "<li([^>]*)>\\s*<a href=\"" + type.startPage() + "\"",
-                first("class=\"tasks\"(.*?)</ol>", candidate.get("/today")));
+        return Jsoup.parse(planner.get("/today"))
+                .expectFirst("ol.tasks > li:has(> a[href='" + type.startPage() + "'])")
+                .className();
     }
 
     /// The last day of the calendar.
     private static String progressToday() throws Exception {
-        return first("class=\"heat\".*<title>(.*?)</title></rect>", candidate.get("/progress"));
-    }
-
-    private static String first(String regex, String text) {
-        return Patterns.find("(?s)" + regex, text);
+        return Jsoup.parse(planner.get("/progress"))
+                .select(".heat rect")
+                .getLast()
+                .text();
     }
 }

@@ -14,17 +14,14 @@ import onsite.coach.loop.InterviewSkillArea;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.RoundType;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// Lists, search and Progress know every exercise type. The tests of Progress come first, because any practice counts
-/// as a try.
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+/// Lists, search and Progress know every exercise type.
 @Tag("slow")
 final class ProgressContractTest extends ExerciseContract {
 
@@ -41,7 +38,6 @@ final class ProgressContractTest extends ExerciseContract {
     }
 
     @Test
-    @Order(1)
     void progressCountsAQuestionFromAnUngradedRound() throws Exception {
         ExerciseId question = ExerciseId.question(new Slug("led-a-project"));
         assertThat(readiness(get("/progress"), InterviewSkillArea.BEHAVIORAL)).contains("Not tried yet");
@@ -56,7 +52,6 @@ final class ProgressContractTest extends ExerciseContract {
 
     @ParameterizedTest
     @EnumSource
-    @Order(2)
     void progressCountsWhatTheListShowsAsDone(ContractType type) throws Exception {
         ExerciseId exercise = type.original();
         assertThat(isListedAsDone(exercise)).isFalse();
@@ -74,19 +69,25 @@ final class ProgressContractTest extends ExerciseContract {
     void searchFindsItAndItsListShowsIt(ContractType type) throws Exception {
         String name = exercises.name(type.original());
         String results = get("/search?q=" + URLEncoder.encode(name, StandardCharsets.UTF_8));
+        Document list = Jsoup.parse(list(type.original()));
 
-        assertThat(results).contains(link(type.original()));
-        assertThat(list(type.original())).contains(link(type.original()), name);
+        assertThat(Jsoup.parse(results).select(link(type.original()))).isNotEmpty();
+        assertThat(list.select(link(type.original()))).isNotEmpty();
+        assertThat(list.text()).contains(name);
     }
 
     private String readiness(String progress, InterviewSkillArea discipline) {
-        return first(">" + discipline.label() + "</a> <small>(.*?)</li>", progress);
+        return Jsoup.parse(progress).select(".readiness > li").stream()
+                .filter(row -> row.select("a").text().equals(discipline.label()))
+                .findFirst()
+                .orElseThrow()
+                .text();
     }
 
     private void assertTried(InterviewSkillArea discipline) throws Exception {
         String progress = get("/progress");
         assertThat(readiness(progress, discipline)).doesNotContain("Not tried yet");
-        assertThat(first("id=\"ready\">(.*?)</h1>", progress).replace("&#39;", "'"))
-                .doesNotContainIgnoringCase("You haven't tried " + discipline.label());
+        assertThat(Jsoup.parse(progress).expectFirst("#ready").text())
+                .doesNotContain("Do a mock round to see where you stand");
     }
 }
