@@ -15,6 +15,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import onsite.catalog.Decks;
 import onsite.exercise.Card;
+import onsite.runner.ProgramRunner;
 
 /// The program, running as a process of its own on a free port with a home of its own.
 final class Onsite implements AutoCloseable {
@@ -26,6 +27,11 @@ final class Onsite implements AutoCloseable {
     private Onsite(Process process, String address) {
         this.process = process;
         this.address = address;
+    }
+
+    /// For all tests of a process. It warms up its languages as a user's does; the others wait until one is used.
+    static Onsite shared(Path home) {
+        return start(home, 0, Map.of("JDK_JAVA_OPTIONS", sharedCaches()));
     }
 
     /// @param home a folder that may be empty
@@ -67,7 +73,7 @@ final class Onsite implements AutoCloseable {
         var builder = new ProcessBuilder("../../onsite", "serve", "--port", String.valueOf(port))
                 .redirectError(ProcessBuilder.Redirect.INHERIT);
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-        builder.environment().put("JDK_JAVA_OPTIONS", option("onsite.toolchains") + " " + option("onsite.generated"));
+        builder.environment().put("JDK_JAVA_OPTIONS", sharedCaches() + " -D" + ProgramRunner.LAZY + "=true");
         builder.environment().put("ONSITE_CONTENT", content().toString());
         builder.environment().put("ONSITE_HOME", home.toString());
         builder.environment().putAll(variables);
@@ -87,6 +93,10 @@ final class Onsite implements AutoCloseable {
             Thread.currentThread().interrupt();
             throw new IllegalStateException(e);
         }
+    }
+
+    private static String sharedCaches() {
+        return option("onsite.toolchains") + " " + option("onsite.generated");
     }
 
     /// Passes on a system property.

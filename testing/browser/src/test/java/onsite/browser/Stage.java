@@ -18,8 +18,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
-/// One browser for all tests of a process, and one server for those of a class; each test opens
-/// visits of its own.
+/// One browser and one server for all tests of a process; each test opens visits of its own.
 ///
 /// A test that is extended with this class takes a `Stage` as a parameter.
 public final class Stage implements ParameterResolver, AutoCloseable {
@@ -56,7 +55,7 @@ public final class Stage implements ParameterResolver, AutoCloseable {
         PlaywrightAssertions.setDefaultAssertionTimeout(WAIT_MILLIS);
         Onsite onsite;
         try {
-            onsite = Onsite.start(Files.createTempDirectory("onsite-browser"));
+            onsite = Onsite.shared(Files.createTempDirectory("onsite-browser"));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

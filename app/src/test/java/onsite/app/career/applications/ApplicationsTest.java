@@ -475,7 +475,9 @@ class ApplicationsTest {
         clock.pass(Duration.ofDays(8));
 
         assertThat(body("/today")).contains("Check in with Google (SRE)", "Check in with Google (Backend)");
-        assertThat(page("/applications").select(".board b:containsOwn(Google) + span").eachText())
+        assertThat(page("/applications")
+                        .select(".board b:containsOwn(Google) + span")
+                        .eachText())
                 .contains("SRE");
         assertThat(api.form("/applications", Map.of("company", "X", "link", "javascript:alert(1)"))
                         .statusCode())

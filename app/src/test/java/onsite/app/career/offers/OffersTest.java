@@ -551,7 +551,9 @@ class OffersTest {
         assertThat(offers())
                 .contains("Berlin pays more.", "1 INR = 0.01 EUR on Nov 3, 2026; 1 USD = 0.9 EUR on Nov 9, 2026")
                 .containsOnlyOnce("Below your limit of $350K.");
-        assertThat(page("/offers").select("#averages dt:contains(Pune) .complaint").text())
+        assertThat(page("/offers")
+                        .select("#averages dt:contains(Pune) .complaint")
+                        .text())
                 .isEqualTo("Below your limit");
     }
 

@@ -207,8 +207,7 @@ final class AssistedTest {
     @Tag("long")
     @Test
     void theSearchNamesARoundsLanguage() throws Exception {
-        assertThat(Jsoup.parse(api.get("/search?q=AI+assistant").body()).text())
-                .contains("AI assistant in Java");
+        assertThat(Jsoup.parse(api.get("/search?q=AI+assistant").body()).text()).contains("AI assistant in Java");
     }
 
     @Test

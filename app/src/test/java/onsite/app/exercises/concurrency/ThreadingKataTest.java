@@ -143,8 +143,7 @@ class ThreadingKataTest {
                 .contains("/submissions?for=kata:hit-counter");
         assertThat(api.get("/submissions?for=kata:hit-counter").body())
                 .contains("Accepted", "Wrong Answer", "Compile Error");
-        assertThat(api.get("/submissions?for=kata:dining-philosophers").body())
-                .doesNotContain("Accepted");
+        assertThat(api.get("/submissions?for=kata:dining-philosophers").body()).doesNotContain("Accepted");
         assertThat(api.get("/submissions?for=kata:nonsense").statusCode()).isEqualTo(404);
     }
 

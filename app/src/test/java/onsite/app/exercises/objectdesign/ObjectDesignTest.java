@@ -101,8 +101,7 @@ class ObjectDesignTest {
         assertThat(go)
                 .contains("Which type should know")
                 .doesNotContain("Which class should know", "an enum instead of subclasses");
-        assertThat(Jsoup.parse(go).select("form").eachAttr("action"))
-                .contains(PAGE + "/hints/2?stage=1&language=go");
+        assertThat(Jsoup.parse(go).select("form").eachAttr("action")).contains(PAGE + "/hints/2?stage=1&language=go");
         assertThat(api.get(PAGE + "?stage=1&language=java").body()).contains("Which class should know");
     }
 

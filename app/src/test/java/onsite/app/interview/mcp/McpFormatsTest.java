@@ -87,9 +87,8 @@ class McpFormatsTest {
     /// exercise, and change the wording of the statements.
     @BeforeEach
     void preferJava() throws Exception {
-        String date = StudyDay.of(Instant.now(), ZoneId.systemDefault())
-                .plusWeeks(1)
-                .toString();
+        String date =
+                StudyDay.of(Instant.now(), ZoneId.systemDefault()).plusWeeks(1).toString();
         post(
                 "/plan",
                 Map.of("company", "stripe", "level", "senior", "date", date, "hours", "2", "language", "java,python"));

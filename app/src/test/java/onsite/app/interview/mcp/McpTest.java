@@ -113,7 +113,11 @@ class McpTest {
         void confirm() throws Exception {
             String page = api.get("/read/round/" + id).body();
             assertThat(page).contains("Were these your words?", STORY);
-            post("/read/round/" + id + "/confirm", Map.of("version", Jsoup.parse(page).expectFirst("[name=version]").val()));
+            post(
+                    "/read/round/" + id + "/confirm",
+                    Map.of(
+                            "version",
+                            Jsoup.parse(page).expectFirst("[name=version]").val()));
         }
 
         void guess() throws Exception {
@@ -348,7 +352,8 @@ class McpTest {
 
         assertThat(votes.remove(3)).as("perfect words don't pay for the design").isIn("No", "Strong no");
         assertThat(votes).hasSize(5).allMatch(vote -> vote.matches("Yes|Strong yes"));
-        String loop = api.get(Patterns.find("href=\"(/mocks/\\w{26})", api.get("/mocks").body()))
+        String loop = api.get(Patterns.find(
+                        "href=\"(/mocks/\\w{26})", api.get("/mocks").body()))
                 .body();
         assertThat(loop).containsPattern("Round 4.* voted (strong )?no").doesNotContain("Nobody has read");
     }
@@ -387,7 +392,8 @@ class McpTest {
         String time = isCache ? "1" : "n";
         String plan = isCache ? "I keep a hash map and a linked list." : "I go through the input once.";
         round.act("approach", Map.of("text", plan, "time", time, "space", "n"));
-        String input = isCache ? "LRUCache(1)\nput(1, 2)\nget(1)" : Patterns.find("(?s)```example\n(.*?)\nanswer = ", screen);
+        String input =
+                isCache ? "LRUCache(1)\nput(1, 2)\nget(1)" : Patterns.find("(?s)```example\n(.*?)\nanswer = ", screen);
         round.act("test", Map.of("input", input, "expected", isCache ? "2" : Patterns.find("\nanswer = (.*)", screen)));
         String source = Files.readString(problem.resolve("submissions/accepted/solution.py"));
 

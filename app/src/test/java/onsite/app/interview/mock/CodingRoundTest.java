@@ -353,9 +353,7 @@ class CodingRoundTest {
 
         String second = began(api.form(loop + "/rounds/1", Map.of("again", "yes")));
 
-        assertThat(select(second, "#coding").attr("data-slug"))
-                .isNotEmpty()
-                .isNotEqualTo(problem);
+        assertThat(select(second, "#coding").attr("data-slug")).isNotEmpty().isNotEqualTo(problem);
         assertThat(page(loop)).contains("Second try. Last time:");
     }
 

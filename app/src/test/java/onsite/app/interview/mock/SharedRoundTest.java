@@ -261,7 +261,8 @@ class SharedRoundTest {
         assertThat(text).startsWith("# Requirements").contains("\n  cache:\n");
         Document picture = Jsoup.parse(host.post("/picture", "text", text).body());
         assertThat(picture.select("[data-component] text").eachText()).contains("Balancer", "Cache");
-        Document broken = Jsoup.parse(host.post("/picture", "text", text + "]: [").body());
+        Document broken =
+                Jsoup.parse(host.post("/picture", "text", text + "]: [").body());
         assertThat(broken.select("[data-broken]")).isNotEmpty();
         String tangle = "components: {a: {calls: [" + "b, ".repeat(300) + "b]}, b: {}}";
         assertThat(host.post("/picture", "text", tangle).body()).contains("up to 300 parts and arrows");

@@ -1,6 +1,5 @@
 package onsite.app.interview.tutor;
 
-import org.jsoup.nodes.Element;
 import static onsite.app.interview.tutor.TutorFixture.BUGGY;
 import static onsite.app.interview.tutor.TutorFixture.FAILING;
 import static onsite.app.interview.tutor.TutorFixture.FIX;
@@ -16,6 +15,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jsoup.nodes.Element;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -154,8 +154,11 @@ final class LyingTutorTest {
         Element panel = tutor.ask("two-sum");
         assertThat(tutor.conversation().getLast().words()).isEqualTo(words);
         Element shown = panel.select(".reply").getLast();
-        assertThat(shown.select(".checked").eachText()).singleElement().asString()
-                .contains("Your code failed when you asked.").doesNotContain("passes");
+        assertThat(shown.select(".checked").eachText())
+                .singleElement()
+                .asString()
+                .contains("Your code failed when you asked.")
+                .doesNotContain("passes");
         assertThat(shown.select(".checked + .by-model").text()).startsWith("Tutor (AI: tiny), not checked");
     }
 

@@ -1,7 +1,5 @@
 package onsite.app.interview.tutor;
 
-import org.jsoup.nodes.Element;
-import org.jsoup.Jsoup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -20,6 +18,8 @@ import onsite.app.platform.modelclient.ChatServer;
 import onsite.app.platform.store.JournalEntry;
 import onsite.app.platform.store.TutorExchange;
 import onsite.exercise.ExerciseId;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Element;
 
 /// A server with a real judge, whose model in Setup follows a script.
 public final class TutorFixture implements AutoCloseable {

@@ -1,7 +1,5 @@
 package onsite.app.interview.tutor;
 
-import org.jsoup.nodes.Element;
-import org.jsoup.Jsoup;
 import static onsite.app.interview.tutor.TutorFixture.BUGGY;
 import static onsite.app.interview.tutor.TutorFixture.FAILING;
 import static onsite.app.interview.tutor.TutorFixture.FIX;
@@ -36,6 +34,8 @@ import onsite.catalog.snapshot.LoadedContent;
 import onsite.coach.memory.Rating;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.ExerciseInfo;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Element;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -111,7 +111,8 @@ final class TutorTest {
         assertThat(tutor.ask("two-sum").html())
                 .contains("Copy the request", "7|", "your code gives")
                 .doesNotContainIgnoringCase("repair", "hash map", "O(n) time");
-        assertThat(tutor.paste("two-sum", nudge().put("input", "nums = [5, 1], target = 6")).text())
+        assertThat(tutor.paste("two-sum", nudge().put("input", "nums = [5, 1], target = 6"))
+                        .text())
                 .contains("gets right", "Copy the correction");
         assertThat(tutor.api
                         .form("/tutor/two-sum", Map.of("text", "Why?", "turn", "Sure!"))
@@ -119,7 +120,8 @@ final class TutorTest {
                 .isEqualTo(422);
         assertThat(tutor.hints()).isEmpty();
 
-        assertThat(tutor.paste("two-sum", blaming(5, realFix()).put("input", FAILING)).html())
+        assertThat(tutor.paste("two-sum", blaming(5, realFix()).put("input", FAILING))
+                        .html())
                 .containsSubsequence("[0,30]", "not checked", "See line 5")
                 .doesNotContain(FIX);
         assertThat(tutor.conversation().getLast().checked()).hasSize(1);
@@ -172,7 +174,9 @@ final class TutorTest {
         tutor.script(nudge());
         String round = tutor.post("/interview/two-sum", Map.of());
         for (String page : List.of(round, "/problems/two-sum")) {
-            assertThat(Jsoup.parse(tutor.api.get(page).body()).select("#tutor-panel, [name=mistake]")).as(page).isEmpty();
+            assertThat(Jsoup.parse(tutor.api.get(page).body()).select("#tutor-panel, [name=mistake]"))
+                    .as(page)
+                    .isEmpty();
         }
         assertThat(tutor.api.get("/tutor/two-sum").statusCode()).isEqualTo(409);
         for (String route : List.of("/tutor/two-sum", "/api/v1/tutor/two-sum")) {
@@ -215,7 +219,8 @@ final class TutorTest {
                 .toList();
         assertThat(samples).extracting(each -> each.id().kind()).contains("card", "lab", "design", "sql");
         assertThat(tutor.api.get("/lesson/retries").body()).contains("/tutor/lesson:retries");
-        assertThat(tutor.panel("lesson:retries", Map.of("text", "Why?", "page", "What I see")).text())
+        assertThat(tutor.panel("lesson:retries", Map.of("text", "Why?", "page", "What I see"))
+                        .text())
                 .contains("What I see");
         assertThat(samples).allSatisfy(exercise -> {
             ExerciseId id = exercise.id();
@@ -225,7 +230,9 @@ final class TutorTest {
                     .form("/api/v1/tutor/" + id.shortText(), Map.of("text", "Where do I start?"))
                     .body();
 
-            assertThat(Jsoup.parse(tutor.api.get(address).body()).select("[data-address^=/tutor/]").eachAttr("data-address"))
+            assertThat(Jsoup.parse(tutor.api.get(address).body())
+                            .select("[data-address^=/tutor/]")
+                            .eachAttr("data-address"))
                     .as(address)
                     .containsExactly("/tutor/" + id.shortText());
             assertThat(request)

@@ -291,7 +291,8 @@ final class SessionContractTest {
     @EnumSource
     void aDamagedEventFailsNoPage(SessionScript type) throws Exception {
         String room = finish(type, worked(type));
-        List<Long> rows = database.select("select n from entries where id = ? order by n", Patterns.find("(\\w+)$", room))
+        List<Long> rows = database.select(
+                        "select n from entries where id = ? order by n", Patterns.find("(\\w+)$", room))
                 .mapTo(Long.class)
                 .list();
         List<String> failures = new ArrayList<>();

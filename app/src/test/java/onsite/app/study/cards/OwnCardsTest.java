@@ -159,7 +159,8 @@ class OwnCardsTest {
     @Test
     void aPictureIsServedInASandbox() throws Exception {
         importing("#html:true\n<img src='data:image/svg+xml,%3Csvg/%3E'>\tA tree");
-        var picture = api.get(page("/review").expectFirst("img[src^=/cards/pictures/]").attr("src"));
+        var picture = api.get(
+                page("/review").expectFirst("img[src^=/cards/pictures/]").attr("src"));
         assertThat(picture.body()).isEqualTo("<svg/>");
         assertThat(picture.headers().allValues("Content-Security-Policy"))
                 .singleElement()

@@ -185,7 +185,9 @@ class ListsAndNotesTest {
                 post(Notebook.address(exercise.id()), Map.of("markdown", "Wombat"));
                 String address = ExerciseRegistry.address(exercise.id())
                         + (exercise.id().is(ExerciseId.CARD) ? "&show=1&typed=x" : "");
-                assertThat(select(address, "#own-note p").eachText()).as(address).contains("Wombat");
+                assertThat(select(address, "#own-note p").eachText())
+                        .as(address)
+                        .contains("Wombat");
             }
         }
     }
@@ -257,7 +259,8 @@ class ListsAndNotesTest {
     void aDesignInterviewStartsAtTheTargetsLevel() throws Exception {
         aimAt("meta");
 
-        assertThat(select("/design/news-feed", "form:has(button.primary) [name=level]").val())
+        assertThat(select("/design/news-feed", "form:has(button.primary) [name=level]")
+                        .val())
                 .isEqualTo("mid");
     }
 }

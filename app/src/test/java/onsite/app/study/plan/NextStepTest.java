@@ -143,7 +143,9 @@ class NextStepTest {
     void practiceOffersSomethingThatFitsTheMinutes() throws Exception {
         plan("meta", 42);
         for (int minutes : List.of(10, 25, 45, 60)) {
-            String note = panel("/practice?minutes=" + minutes).select(".eyebrow span").text();
+            String note = panel("/practice?minutes=" + minutes)
+                    .select(".eyebrow span")
+                    .text();
             String needed = Patterns.find("^(\\d+) min", note);
             assertThat(Integer.parseInt(needed)).isBetween(1, minutes);
         }
@@ -174,7 +176,8 @@ class NextStepTest {
     @Test
     void aDeletedExerciseLeavesTheList() throws Exception {
         api.form("/plan/exercises", Map.of("name", "Maze", "difficulty", "easy", "minutes", "20"));
-        String own = Patterns.find("/own/(\\w+)", select("/plan", "a[href^=/own/]").attr("href"));
+        String own =
+                Patterns.find("/own/(\\w+)", select("/plan", "a[href^=/own/]").attr("href"));
         api.form("/own/" + own + "/done", Map.of("times", "0", "rating", "1", "minutes", "20"));
         clock.pass(Duration.ofDays(3));
         assertThat(page("/today")).contains("Maze");
@@ -192,7 +195,8 @@ class NextStepTest {
         Set<String> loops = new TreeSet<>();
         for (var company : context.loadContent().interview().companies().keySet()) {
             plan(company.text(), 140);
-            for (String step : select("/plan", "li > a[href^=/]:has(> .name:first-child)").eachAttr("href")) {
+            for (String step :
+                    select("/plan", "li > a[href^=/]:has(> .name:first-child)").eachAttr("href")) {
                 String sort = Patterns.find("^/([a-z]+)", step);
                 examples.putIfAbsent(sort, step);
                 if (step.startsWith("/mocks?company=")) {
