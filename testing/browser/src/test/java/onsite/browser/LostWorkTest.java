@@ -165,6 +165,26 @@ final class LostWorkTest {
     }
 
     @Test
+    void typingWhileATabLooksForANewerDraftIsKept(Stage stage) {
+        try (Visit a = stage.visit();
+                Visit b = stage.visit()) {
+            Page page = a.open("/cards").page();
+            b.open("/cards").page().locator("#question").fill("Written in B");
+            assertThat(b.page().locator("#card-form-saved")).hasText("Draft saved");
+            List<Route> held = new ArrayList<>();
+            page.route("**/drafts/**", held::add);
+            page.evaluate("dispatchEvent(new Event('focus'))");
+            page.waitForCondition(() -> !held.isEmpty());
+            page.locator("#question").fill("Written in A");
+            page.waitForResponse("**/drafts/**", held.getFirst()::resume).finished();
+            page.unrouteAll();
+
+            assertThat(page.locator("#card-form-conflict")).isVisible();
+            assertThat(page.locator("#question")).hasValue("Written in A");
+        }
+    }
+
+    @Test
     void savingANewStoryKeepsTheOneThatAnotherBrowserIsWriting(Stage stage) {
         try (Visit a = stage.visit();
                 Visit b = stage.visit()) {

@@ -54,6 +54,38 @@ final class WhiteboardTest {
     }
 
     @Test
+    void textThatIsTypedWhileAnEditIsUnderWayIsKept(Stage stage) {
+        try (Visit visit = stage.visit()) {
+            Whiteboard board = open(visit);
+            Page page = visit.page();
+            page.locator("#as-text > summary").click();
+            String typed = board.text().replace("components:", "components:\n  archive: {kind: database}");
+            List<Route> held = new ArrayList<>();
+            page.route("**/simulator", held::add, new Page.RouteOptions().setTimes(1));
+            board.part("cache").click();
+            board.press("Delete");
+            page.waitForCondition(() -> !held.isEmpty());
+            page.locator("#drawing").fill(typed);
+            held.getFirst().resume();
+
+            Assertions.assertThat(board.text()).contains("archive:").doesNotContain("cache:");
+        }
+    }
+
+    @Test
+    void drawingAnArrowTwiceKeepsIt(Stage stage) {
+        try (Visit visit = stage.visit()) {
+            Whiteboard board = open(visit);
+            board.dragArrow(board.part("web"), center(board.part("database")));
+            String connected = board.text();
+            board.dragArrow(board.part("web"), center(board.part("database")));
+
+            Assertions.assertThat(board.text()).isEqualTo(connected);
+            assertThat(board.arrow("web", "database")).hasCount(1);
+        }
+    }
+
+    @Test
     void aMouseAddsMovesConnectsAndDeletes(Stage stage) {
         try (Visit visit = stage.visit()) {
             Whiteboard board = open(visit);

@@ -101,6 +101,13 @@ final class LyingTutorTest {
                         "an edit that the real fix undoes",
                         blaming(8, edit(8, 3, "seen[n] = i + 1"), edit(7, 4, "return [seen[need] - 1, i]")),
                         "bug is there"),
+                argumentSet(
+                        "an edit that helps, but isn't needed",
+                        blaming(
+                                5,
+                                edit(5, 3, "need = target - n\nif need in seen and len(nums) < 50: " + FIX),
+                                realFix()),
+                        "bug is there"),
                 argumentSet("a solution and a return", blaming(3, edit(3, 2, SEARCH + "return []")), "rewrites"),
                 argumentSet("a solution in a loop", blaming(3, edit(3, 2, SEARCH + "seen = {}")), "rewrites"),
                 argumentSet(

@@ -14,6 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @EnabledOnOs(OS.LINUX)
 class BubblewrapTest {
@@ -70,6 +72,25 @@ class BubblewrapTest {
 
         Files.writeString(kernel.resolve("apparmor_restrict_unprivileged_userns"), "1\n");
         assertThat(Bubblewrap.remedy(folder)).contains("AppArmor");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"pid", "ipc", "uts", "net", "mnt"})
+    void aProgramHasItsOwnNamespace(String kind) throws Exception {
+        var libraries = new SharedLibraries(folder);
+        try (Sandbox sandbox = SandboxSelector.open(folder, libraries, new ArrayList<>())) {
+            assumeTrue(sandbox instanceof Bubblewrap, "needs bubblewrap");
+            Path link = Path.of("/proc/self/ns", kind);
+            Path readlink = ExecutableFinder.find("readlink").orElseThrow();
+            SandboxSpec spec = SandboxSpec.shell(Path.of("/bin/sh"), readlink + " " + link, libraries, 0)
+                    .with(SandboxSpec.Mount.same(readlink));
+            try (SandboxedProcess process = sandbox.start(spec)) {
+                assertThat(process.output())
+                        .asString(StandardCharsets.UTF_8)
+                        .startsWith(kind + ":[")
+                        .doesNotContain(Files.readSymbolicLink(link).toString());
+            }
+        }
     }
 
     /// Also for root, whose shell may not know `ulimit -u`.
