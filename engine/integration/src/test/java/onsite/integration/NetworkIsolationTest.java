@@ -89,10 +89,20 @@ final class NetworkIsolationTest {
         assertThat(judged.verdict()).as(TestPrograms.story(judged)).isEqualTo(Verdict.ACCEPTED);
     }
 
-    /// The solution is both a client and a server by the last part.
+    @Test
+    void anOrdinarySolutionIsAccepted() throws InterruptedException {
+        assertSolutionIsAccepted(Language.PYTHON);
+    }
+
+    @Tag("long")
     @ParameterizedTest
-    @EnumSource(names = {"PYTHON", "JAVA", "GO"})
-    void anOrdinarySolutionIsAccepted(Language language) throws InterruptedException {
+    @EnumSource(names = {"JAVA", "GO"})
+    void anOrdinarySolutionInAnotherLanguageIsAccepted(Language language) throws InterruptedException {
+        assertSolutionIsAccepted(language);
+    }
+
+    /// The solution is both a client and a server by the last part.
+    private static void assertSolutionIsAccepted(Language language) throws InterruptedException {
         assumeTrue(runner.toolchain(language).isPresent(), "needs " + language);
         assertAccepted(
                 BILLING,

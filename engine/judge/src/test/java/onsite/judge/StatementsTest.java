@@ -82,6 +82,7 @@ class StatementsTest {
     }
 
     @Test
+    @Tag("long")
     void nobodyIsAccusedByAPackagesOwnSolutions() throws Exception {
         var measurement = new ClaimsMeasurement();
         measurement.measure(Fixture.problem("two-sum"));

@@ -131,7 +131,7 @@ class RaftTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void aDirectedStoryGivesTheSameRunWithoutItsDirector() throws Exception {
         LabRules rules = LAST.rules();
         var directed = new ArrayList<SimulatedRun>();

@@ -74,7 +74,7 @@ class EstimateReadingTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void anyWordingEndsInItsLastResultAndNeverHidesASecondOne() {
         var random = new SplittableRandom(1);
         String equals = " is | = | is about |, that's | gives ~|, so roughly | comes to ";

@@ -92,8 +92,19 @@ class MarksTest {
 
     @Tag("slow")
     @ParameterizedTest
-    @MethodSource("systems")
+    @ValueSource(strings = {"url-shortener", "payment-processing", "news-feed"})
     void aLaptopOnlyEarnsItsEstimates(String system) throws IOException {
+        assertALaptopOnlyEarnsItsEstimates(system);
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @MethodSource("systems")
+    void aLaptopOnlyEarnsItsEstimatesInEveryInterview(String system) throws IOException {
+        assertALaptopOnlyEarnsItsEstimates(system);
+    }
+
+    private static void assertALaptopOnlyEarnsItsEstimates(String system) throws IOException {
         DesignScorecard marks =
                 new Candidate(system).prepares().draws(file("laptop")).at(30).ends();
         assertThat(marks.points()).isEqualTo(marks.points(Topic.ESTIMATES)).isEqualTo(3);

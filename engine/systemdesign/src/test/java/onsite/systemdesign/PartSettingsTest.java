@@ -90,7 +90,7 @@ class PartSettingsTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void everyChangeOfKindOrProductKeepsTheDesignValid() {
         for (ComponentKind from : ComponentKind.values()) {
             String text = SETTINGS.retype(DESIGN, "part", PartType.of(from));

@@ -75,7 +75,7 @@ class SpokenEstimatesTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void neitherScaleNorOrderNorAnAsideChangesTheAnswer() {
         var random = new SplittableRandom(3);
         Estimate requests = estimate("payment-processing", "requests");

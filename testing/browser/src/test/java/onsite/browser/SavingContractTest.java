@@ -15,7 +15,6 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -31,15 +30,18 @@ final class SavingContractTest {
             window.setTimeout = (call, millis = 0) => setTimeoutSlowly(call, millis === 600 || millis === 2000 ? 100 : millis);
             """;
 
-    /// It takes a real shift to get there.
-    @Test
+    /// The editor, the board, a field of an interview, an answer, and a form. The other places save like one of these.
+    private static final String TYPICAL = "CODE|WHITEBOARD|API|ANSWER|NOTE|STORY";
+
     @Tag("long")
-    void everyWordOfAPostmortemArrivesOnce(Stage stage) throws IOException {
-        everyWordArrivesOnce(WritingPlace.POSTMORTEM, stage);
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.MATCH_NONE, names = TYPICAL)
+    void everyWordArrivesOnceInTheOtherPlaces(WritingPlace place, Stage stage) throws IOException {
+        everyWordArrivesOnce(place, stage);
     }
 
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "POSTMORTEM")
+    @EnumSource(mode = EnumSource.Mode.MATCH_ANY, names = TYPICAL)
     void everyWordArrivesOnce(WritingPlace place, Stage stage) throws IOException {
         try (var cable = new Cable(stage.address());
                 Visit elsewhere = stage.visit();

@@ -31,6 +31,7 @@ class EditorialTest {
 
     @ParameterizedTest
     @MethodSource("problems")
+    @Tag("long")
     void everyEditorialShowsAcceptedSolutionsInAllLanguages(Problem problem) {
         assertThat(solutions(problem).flatMap(each -> each.each().stream()))
                 .as(problem.slug().text())

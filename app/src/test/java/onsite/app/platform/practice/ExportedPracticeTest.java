@@ -84,8 +84,19 @@ class ExportedPracticeTest {
             List.of("-1", "99", "9223372036854775807", "0.5", "''", "'no such thing'", "x'ff00'");
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+    @ValueSource(longs = {1, 2})
     void anExportOfADamagedDatabaseCanBeImported(long seed) throws Exception {
+        assertDamageCanBeImported(seed);
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @ValueSource(longs = {3, 4, 5, 6, 7, 8})
+    void anExportCanBeImportedAfterOtherDamage(long seed) throws Exception {
+        assertDamageCanBeImported(seed);
+    }
+
+    private void assertDamageCanBeImported(long seed) throws Exception {
         Path file = directory.resolve("here.db");
         try (Store here = Store.open(file);
                 Store there = Store.open(directory.resolve("there.db"))) {
