@@ -62,7 +62,7 @@ class EndToEndTest {
                 Map.of("ONSITE_HOME", home.toString(), "ONSITE_WITHOUT_SANDBOX", "yes"),
                 home,
                 CONTENT,
-                Optional.of(TestContent.snapshot()),
+                Optional.of(TestContent.snapshotOf(CONTENT)),
                 Clock.systemUTC(),
                 FeatureRegistry.ALL);
         server = Server.start(context, 0);

@@ -91,7 +91,7 @@ public abstract class ExerciseContract {
                 usual.environment(),
                 usual.userHome(),
                 writeContent(home.resolve("content")),
-                usual.snapshot(),
+                Optional.of(home.resolve("content.snapshot")),
                 clock,
                 Stream.concat(FeatureRegistry.ALL.stream(), Stream.of(new ExerciseTypeFeature<>(new ToyType())))
                         .toList());

@@ -21,7 +21,6 @@ public record Ran(int exit, String out, String err) {
             Map<String, String> environment,
             Path home,
             Path content,
-            Optional<Path> snapshot,
             Clock clock,
             IntFunction<Integer> port,
             String... words) {
@@ -33,6 +32,7 @@ public record Ran(int exit, String out, String err) {
                 false,
                 false,
                 environment);
+        Optional<Path> snapshot = Optional.of(TestContent.snapshotOf(content));
         var context = new CommandContext(terminal, environment, home, content, snapshot, clock, FeatureRegistry.ALL);
         int exit = FastPathLauncher.run(context, port, words);
         return new Ran(exit, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));

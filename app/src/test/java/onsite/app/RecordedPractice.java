@@ -67,7 +67,7 @@ public final class RecordedPractice {
                 Map.of("ONSITE_HOME", home.toString()),
                 home,
                 CONTENT,
-                Optional.empty(),
+                Optional.of(TestContent.snapshotOf(CONTENT)),
                 clock,
                 FeatureRegistry.ALL);
     }

@@ -13,11 +13,9 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import onsite.app.platform.command.CommandContext;
-import onsite.app.platform.terminal.Terminal;
 
 /// What somebody did with an older version of Onsite for ten days, and what that version showed
 /// afterwards. `src/test/recorded/README.md` describes the files.
@@ -129,8 +127,7 @@ public record RecordedVersion(int format) {
     }
 
     public static Ran ran(Path home, Path content, String... words) {
-        return Ran.of(
-                Map.of("ONSITE_HOME", home.toString()), home, content, Optional.empty(), MORNING, port -> port, words);
+        return Ran.of(Map.of("ONSITE_HOME", home.toString()), home, content, MORNING, port -> port, words);
     }
 
     public static CommandContext surroundings(Path home, Path content) {
@@ -138,14 +135,7 @@ public record RecordedVersion(int format) {
     }
 
     public static CommandContext surroundings(Path home, Path content, Clock clock) {
-        return new CommandContext(
-                Terminal.of(System.out, System.err, false, false, Map.of()),
-                Map.of("ONSITE_HOME", home.toString()),
-                home,
-                content,
-                Optional.empty(),
-                clock,
-                FeatureRegistry.ALL);
+        return TestContext.of(home, content, System.out, clock);
     }
 
     /// What a reader sees of a page, and what is in its forms. Short names of months, so that a

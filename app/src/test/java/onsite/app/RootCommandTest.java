@@ -41,14 +41,7 @@ class RootCommandTest {
     private Path directory;
 
     private static Ran run(Map<String, String> environment, String... words) {
-        return Ran.of(
-                environment,
-                home,
-                CONTENT,
-                Optional.of(home.resolve("content.snapshot")),
-                Clock.systemUTC(),
-                port -> port == 7373 ? 0 : 40,
-                words);
+        return Ran.of(environment, home, CONTENT, Clock.systemUTC(), port -> port == 7373 ? 0 : 40, words);
     }
 
     private static Ran run(String... words) {
@@ -141,7 +134,7 @@ class RootCommandTest {
                 environment,
                 home,
                 CONTENT,
-                Optional.empty(),
+                Optional.of(TestContent.snapshotOf(CONTENT)),
                 Clock.systemUTC(),
                 FeatureRegistry.ALL);
 
@@ -344,7 +337,7 @@ class RootCommandTest {
                 Map.of("ONSITE_HOME", home.toString()),
                 home,
                 CONTENT,
-                Optional.empty(),
+                Optional.of(TestContent.snapshotOf(CONTENT)),
                 Clock.systemUTC(),
                 FeatureRegistry.ALL);
         Thread watching =
@@ -372,7 +365,7 @@ class RootCommandTest {
                 Map.of("ONSITE_HOME", home.toString()),
                 home,
                 CONTENT,
-                Optional.empty(),
+                Optional.of(TestContent.snapshotOf(CONTENT)),
                 Clock.systemUTC(),
                 FeatureRegistry.ALL);
         Thread watching = Thread.ofPlatform()

@@ -34,8 +34,12 @@ public record ServerProcess(Process process, String address) implements AutoClos
         List<String> command = new ArrayList<>(wrapper);
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
+        // As the launcher does without its class cache.
+        command.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote"));
+        command.addAll(List.of("-XX:MetaspaceSize=128m", "-Xlog:disable"));
         command.add("--enable-native-access=ALL-UNNAMED");
         command.add("-Donsite.content=" + TestContent.FEW);
+        command.add("-Donsite.snapshot=" + TestContent.snapshotOf(TestContent.FEW));
         command.add("-Donsite.toolchains=" + System.getProperty("onsite.toolchains"));
         command.add("-Donsite.generated=" + System.getProperty("onsite.generated"));
         command.add("-D" + ProgramRunner.LAZY + "=" + Boolean.getBoolean(ProgramRunner.LAZY));

@@ -3,8 +3,11 @@ package onsite.app;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URL;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.stream.LongStream;
 import onsite.catalog.snapshot.ContentSnapshot;
 import onsite.catalog.snapshot.LoadedContent;
@@ -23,7 +26,7 @@ public final class TestContent {
     public static final Path ALL = Path.of("../content").toAbsolutePath().normalize();
 
     private static final class Read {
-        static final LoadedContent CONTENT = ContentSnapshot.read(ALL, snapshot());
+        static final LoadedContent CONTENT = ContentSnapshot.read(ALL, snapshotOf(ALL));
     }
 
     private TestContent() {}
@@ -33,12 +36,19 @@ public final class TestContent {
         return Read.CONTENT;
     }
 
-    /// Keeps what [#ALL] was read as, for all test processes. A new build starts a new file.
-    public static Path snapshot() {
+    /// The cache of a content folder, for all test processes. A new build starts a new file.
+    public static Path snapshotOf(Path content) {
         long built = LongStream.of(built(LoadedContent.class), built(Problem.class), built(FeatureRegistry.class))
                 .max()
                 .orElseThrow();
-        return Path.of("target", "content-" + built + ".snapshot").toAbsolutePath();
+        byte[] folder = content.toAbsolutePath().normalize().toString().getBytes(StandardCharsets.UTF_8);
+        try {
+            return Files.createDirectories(Path.of("target", "snapshots", String.valueOf(built)))
+                    .resolve(UUID.nameUUIDFromBytes(folder) + ".snapshot")
+                    .toAbsolutePath();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static long built(Class<?> type) {

@@ -8,7 +8,7 @@ import java.util.Optional;
 import onsite.app.platform.command.CommandContext;
 import onsite.app.platform.terminal.Terminal;
 
-/// The context of a server or a command under test: a data folder of its own, and [TestContent#FEW].
+/// The context of a server or a command under test: a data folder of its own, and usually [TestContent#FEW].
 public final class TestContext {
     private TestContext() {}
 
@@ -17,12 +17,16 @@ public final class TestContext {
     }
 
     public static CommandContext of(Path home, PrintStream out, Clock clock) {
+        return of(home, TestContent.FEW, out, clock);
+    }
+
+    public static CommandContext of(Path home, Path content, PrintStream out, Clock clock) {
         return new CommandContext(
                 Terminal.of(out, out, false, false, Map.of()),
                 Map.of("ONSITE_HOME", home.toString()),
                 home,
-                TestContent.FEW,
-                Optional.of(home.resolve("content.snapshot")),
+                content,
+                Optional.of(TestContent.snapshotOf(content)),
                 clock,
                 FeatureRegistry.ALL);
     }

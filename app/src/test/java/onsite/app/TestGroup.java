@@ -27,7 +27,13 @@ public final class TestGroup implements AutoCloseable {
         Map<String, String> environment = new HashMap<>(usual.environment());
         environment.putAll(settings);
         var context = new CommandContext(
-                usual.terminal(), environment, home, content, usual.snapshot(), clock, usual.features());
+                usual.terminal(),
+                environment,
+                home,
+                content,
+                Optional.of(TestContent.snapshotOf(content)),
+                clock,
+                usual.features());
         var hosting = new GroupDeployment(context, GroupSettings.of(environment).orElseThrow(), 0);
         server = Server.start(context, hosting, Optional.empty());
     }

@@ -51,7 +51,7 @@ public final class TestPostgreSql {
                 port = free.getLocalPort();
             }
             String data = folder.resolve("data").toString();
-            run(true, programs + "/initdb", "-D", data, "-U", "onsite", "-A", "trust", "-E", "UTF8");
+            run(true, programs + "/initdb", "-D", data, "-U", "onsite", "-A", "trust", "-E", "UTF8", "--no-sync");
             run(
                     true,
                     programs + "/pg_ctl",
@@ -61,7 +61,7 @@ public final class TestPostgreSql {
                     "-l",
                     folder.resolve("log").toString(),
                     "-o",
-                    "-p " + port + " -c listen_addresses=127.0.0.1 -c unix_socket_directories=''",
+                    "-p " + port + " -c listen_addresses=127.0.0.1 -c unix_socket_directories='' -c fsync=off",
                     "start");
             Runtime.getRuntime().addShutdownHook(new Thread(() -> {
                 run(true, programs + "/pg_ctl", "-D", data, "-m", "immediate", "stop");

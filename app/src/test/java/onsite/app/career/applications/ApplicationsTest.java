@@ -546,7 +546,7 @@ class ApplicationsTest {
         var refused = api.form("/applications/import", Map.of("table", table));
         assertThat(refused.statusCode()).isEqualTo(422);
         assertThat(refused.body()).contains("Line 3, Date applied: ", table);
-        assertThat(column("onsite")).isEmpty();
+        assertThat(body("/applications")).doesNotContain("Acme");
 
         var fields = Map.of("table", table, "order", "mdy");
         assertThat(api.form("/applications/import", fields).body()).contains("Added 2 applications.");

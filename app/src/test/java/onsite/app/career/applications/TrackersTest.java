@@ -68,7 +68,7 @@ class TrackersTest {
         String file = Files.writeString(home.resolve("jobs.csv"), text).toString();
         String[] words = Stream.concat(Stream.of("applications", file), Stream.of(options))
                 .toArray(String[]::new);
-        return Ran.of(Map.of("ONSITE_HOME", home.toString()), home, home, Optional.empty(), CLOCK, port -> port, words);
+        return Ran.of(Map.of("ONSITE_HOME", home.toString()), home, home, CLOCK, port -> port, words);
     }
 
     private void type(String text, String keys) throws IOException {

@@ -10,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Map;
-import java.util.Optional;
 import onsite.app.Ran;
 import onsite.app.TestContent;
 import org.junit.jupiter.api.Test;
@@ -29,7 +28,7 @@ class CompareOffersCommandTest {
         all[0] = "offers";
         all[1] = "compare";
         System.arraycopy(words, 0, all, 2, words.length);
-        return Ran.of(Map.of(), directory, CONTENT, Optional.empty(), Clock.systemUTC(), port -> port, all);
+        return Ran.of(Map.of(), directory, CONTENT, Clock.systemUTC(), port -> port, all);
     }
 
     private static String example(String name) {

@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 import onsite.app.ApiClient;
 import onsite.app.Patterns;
 import onsite.app.Ran;
@@ -306,8 +305,7 @@ class OffersTest {
         Path file = home.resolve("offer.yaml");
         Files.writeString(file, api.get("/offers/" + id + "/file").body());
 
-        Ran ran = Ran.of(
-                Map.of(), home, home, Optional.empty(), clock, port -> port, "offers", "compare", file.toString());
+        Ran ran = Ran.of(Map.of(), home, home, clock, port -> port, "offers", "compare", file.toString());
 
         assertThat(ran.err()).isEmpty();
         assertThat(ran.out()).contains("$185K", "$210K", "$230K", "$235K");

@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import onsite.app.ApiClient;
@@ -287,13 +286,7 @@ final class AssistedTest {
 
     private static Ran run(Path data, String... words) {
         return Ran.of(
-                Map.of("ONSITE_HOME", data.toString()),
-                data,
-                TestContent.FEW,
-                Optional.empty(),
-                Clock.systemUTC(),
-                port -> port,
-                words);
+                Map.of("ONSITE_HOME", data.toString()), data, TestContent.FEW, Clock.systemUTC(), port -> port, words);
     }
 
     private Ran assistant(String words) {

@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Map;
-import java.util.Optional;
 import onsite.app.Ran;
 import onsite.app.TestContent;
 import org.junit.jupiter.api.BeforeAll;
@@ -27,8 +26,7 @@ class CompletionCommandTest {
 
     @BeforeAll
     static void writeTheScript() throws IOException {
-        Ran ran = Ran.of(
-                Map.of(), home, TestContent.FEW, Optional.empty(), Clock.systemUTC(), _ -> 0, "completion", "bash");
+        Ran ran = Ran.of(Map.of(), home, TestContent.FEW, Clock.systemUTC(), _ -> 0, "completion", "bash");
         Files.writeString(home.resolve("script"), ran.out());
     }
 

@@ -18,7 +18,6 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
@@ -48,14 +47,7 @@ class IdeProjectTest {
     private Path directory;
 
     private static Ran onsite(Path content, String... words) {
-        return Ran.of(
-                Map.of("ONSITE_HOME", home.toString()),
-                home,
-                content,
-                content.equals(TestContent.ALL) ? Optional.of(TestContent.snapshot()) : Optional.empty(),
-                Clock.systemUTC(),
-                _ -> 0,
-                words);
+        return Ran.of(Map.of("ONSITE_HOME", home.toString()), home, content, Clock.systemUTC(), _ -> 0, words);
     }
 
     private Path start(Path content, String slug, Language language) {

@@ -10,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Map;
-import java.util.Optional;
 import onsite.app.Ran;
 import onsite.app.TestContent;
 import org.junit.jupiter.api.BeforeEach;
@@ -33,13 +32,7 @@ class KattisCommandTest {
     private Ran run(String... words) {
         Path home = directory.resolve("home");
         return Ran.of(
-                Map.of("ONSITE_HOME", home.toString()),
-                home,
-                TestContent.FEW,
-                Optional.empty(),
-                Clock.systemUTC(),
-                port -> port,
-                words);
+                Map.of("ONSITE_HOME", home.toString()), home, TestContent.FEW, Clock.systemUTC(), port -> port, words);
     }
 
     private Path write(String path, String text) throws IOException {

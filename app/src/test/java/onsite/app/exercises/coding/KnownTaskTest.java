@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.app.Ran;
 import onsite.app.TestContent;
@@ -72,14 +71,7 @@ class KnownTaskTest {
     }
 
     private static Ran run(String... words) {
-        return Ran.of(
-                Map.of("ONSITE_HOME", home.toString()),
-                home,
-                content,
-                Optional.empty(),
-                Clock.systemUTC(),
-                _ -> 0,
-                words);
+        return Ran.of(Map.of("ONSITE_HOME", home.toString()), home, content, Clock.systemUTC(), _ -> 0, words);
     }
 
     private Path solution(String name) throws IOException {

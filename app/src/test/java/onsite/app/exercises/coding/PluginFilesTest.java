@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.app.Ran;
 import onsite.app.TestContent;
@@ -49,14 +48,7 @@ class PluginFilesTest {
     private Path directory;
 
     private static Ran run(String... words) {
-        return Ran.of(
-                Map.of("ONSITE_HOME", home.toString()),
-                home,
-                TestContent.FEW,
-                Optional.of(home.resolve("content.snapshot")),
-                Clock.systemUTC(),
-                _ -> 0,
-                words);
+        return Ran.of(Map.of("ONSITE_HOME", home.toString()), home, TestContent.FEW, Clock.systemUTC(), _ -> 0, words);
     }
 
     private Path write(String name, String text) throws IOException {

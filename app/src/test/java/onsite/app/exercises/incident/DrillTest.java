@@ -10,14 +10,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import onsite.app.ApiClient;
-import onsite.app.FeatureRegistry;
 import onsite.app.PastedReadings;
 import onsite.app.Ran;
 import onsite.app.RecordedVersion;
 import onsite.app.Server;
 import onsite.app.TestContent;
+import onsite.app.TestContext;
 import onsite.app.interview.reading.ScriptedReader;
 import onsite.app.platform.command.CommandContext;
 import onsite.app.platform.store.JournalEntryKind;
@@ -25,7 +24,6 @@ import onsite.app.platform.store.PersonId;
 import onsite.app.platform.store.SessionEventLog;
 import onsite.app.platform.store.Store;
 import onsite.app.platform.store.SubmissionId;
-import onsite.app.platform.terminal.Terminal;
 import onsite.incident.drill.DrillCatalog;
 import onsite.incident.drill.IncidentSignal;
 import org.junit.jupiter.api.AfterEach;
@@ -48,14 +46,7 @@ class DrillTest {
     private ApiClient api;
 
     private CommandContext surroundings() {
-        return new CommandContext(
-                Terminal.of(System.out, System.err, false, false, Map.of()),
-                Map.of("ONSITE_HOME", home.toString()),
-                home,
-                TestContent.FEW,
-                Optional.empty(),
-                Clock.systemUTC(),
-                FeatureRegistry.ALL);
+        return TestContext.of(home, System.out);
     }
 
     @BeforeEach
@@ -70,14 +61,7 @@ class DrillTest {
     }
 
     private Ran run(String... words) {
-        return Ran.of(
-                Map.of("ONSITE_HOME", home.toString()),
-                home,
-                TestContent.FEW,
-                Optional.empty(),
-                Clock.systemUTC(),
-                _ -> 0,
-                words);
+        return Ran.of(Map.of("ONSITE_HOME", home.toString()), home, TestContent.FEW, Clock.systemUTC(), _ -> 0, words);
     }
 
     private String post(String path, Map<String, String> fields) throws Exception {

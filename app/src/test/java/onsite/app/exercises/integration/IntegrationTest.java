@@ -9,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Map;
-import java.util.Optional;
 import onsite.app.ApiClient;
 import onsite.app.Ran;
 import onsite.app.Server;
@@ -58,13 +57,7 @@ final class IntegrationTest {
 
     private Ran run(String... words) {
         return Ran.of(
-                Map.of("ONSITE_HOME", home.toString()),
-                home,
-                TestContent.FEW,
-                Optional.empty(),
-                Clock.systemUTC(),
-                port -> port,
-                words);
+                Map.of("ONSITE_HOME", home.toString()), home, TestContent.FEW, Clock.systemUTC(), port -> port, words);
     }
 
     @Test

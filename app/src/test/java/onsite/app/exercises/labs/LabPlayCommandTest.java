@@ -14,7 +14,6 @@ import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import onsite.app.Ran;
 import onsite.app.TestContent;
 import onsite.app.platform.terminal.BadInputException;
@@ -34,8 +33,7 @@ class LabPlayCommandTest {
     private Ran play(String lab, Path file, String... options) {
         var words = new ArrayList<>(List.of("lab", "play", lab, file.toString()));
         words.addAll(List.of(options));
-        return Ran.of(
-                Map.of(), home, CONTENT, Optional.empty(), Clock.systemUTC(), _ -> 0, words.toArray(String[]::new));
+        return Ran.of(Map.of(), home, CONTENT, Clock.systemUTC(), _ -> 0, words.toArray(String[]::new));
     }
 
     /// That of stage 2 has an outbox, but ships every delivery.

@@ -87,13 +87,7 @@ class LabTest {
 
     private static Ran run(Path data, String... words) {
         return Ran.of(
-                Map.of("ONSITE_HOME", data.toString()),
-                data,
-                TestContent.FEW,
-                Optional.empty(),
-                Clock.systemUTC(),
-                port -> port,
-                words);
+                Map.of("ONSITE_HOME", data.toString()), data, TestContent.FEW, Clock.systemUTC(), port -> port, words);
     }
 
     @Test

@@ -12,7 +12,6 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalInt;
 import onsite.app.Ran;
 import onsite.labs.maelstrom.ConsistencyModel;
@@ -45,8 +44,7 @@ class MaelstromCommandTest {
     private Path folder;
 
     private Ran run(String words) {
-        return Ran.of(
-                Map.of(), home, home, Optional.empty(), Clock.systemUTC(), _ -> 0, ("lab run " + words).split(" "));
+        return Ran.of(Map.of(), home, home, Clock.systemUTC(), _ -> 0, ("lab run " + words).split(" "));
     }
 
     private Path node(String permissions) throws IOException {

@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import onsite.app.Ran;
@@ -33,7 +32,6 @@ class HistoryCheckCommandTest {
                 Map.of(),
                 directory,
                 directory,
-                Optional.empty(),
                 Clock.systemUTC(),
                 port -> 0,
                 IntStream.range(0, words.length + options.length)

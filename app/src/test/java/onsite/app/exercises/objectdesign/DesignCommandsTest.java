@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import onsite.app.Ran;
 import onsite.app.TestContent;
 import onsite.exercise.Language;
@@ -38,14 +37,7 @@ class DesignCommandsTest {
     private Path folder;
 
     private static Ran run(String... words) {
-        return Ran.of(
-                Map.of("ONSITE_HOME", home.toString()),
-                home,
-                CONTENT,
-                Optional.empty(),
-                Clock.systemUTC(),
-                port -> port,
-                words);
+        return Ran.of(Map.of("ONSITE_HOME", home.toString()), home, CONTENT, Clock.systemUTC(), port -> port, words);
     }
 
     private void write(Map<String, String> files) throws IOException {

@@ -12,7 +12,6 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.TreeMap;
 import onsite.app.ApiClient;
 import onsite.app.Ran;
@@ -226,7 +225,6 @@ class ObjectDesignTest {
                 Map.of("ONSITE_HOME", folder.toString()),
                 folder,
                 TestContent.FEW,
-                Optional.empty(),
                 Clock.systemUTC(),
                 port -> port,
                 words);

@@ -3,18 +3,13 @@ package onsite.app.exercises.questions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
-import java.time.Clock;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.regex.Pattern;
 import onsite.app.ApiClient;
-import onsite.app.FeatureRegistry;
 import onsite.app.RecordedVersion;
 import onsite.app.Server;
-import onsite.app.TestContent;
-import onsite.app.platform.command.CommandContext;
-import onsite.app.platform.terminal.Terminal;
+import onsite.app.TestContext;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -30,14 +25,7 @@ class QuestionRoundTest {
 
     @BeforeAll
     static void start() throws Exception {
-        var context = new CommandContext(
-                Terminal.of(System.out, System.err, false, false, Map.of()),
-                Map.of("ONSITE_HOME", home.toString()),
-                home,
-                TestContent.FEW,
-                Optional.empty(),
-                Clock.systemUTC(),
-                FeatureRegistry.ALL);
+        var context = TestContext.of(home, System.out);
         server = Server.start(context, 0);
         api = new ApiClient(server);
     }

@@ -10,16 +10,13 @@ import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Map;
-import java.util.Optional;
 import onsite.app.ApiClient;
-import onsite.app.FeatureRegistry;
 import onsite.app.Server;
 import onsite.app.TestContent;
-import onsite.app.platform.command.CommandContext;
+import onsite.app.TestContext;
 import onsite.app.platform.rounds.MockEventCodec;
 import onsite.app.platform.rounds.RoundPlan;
 import onsite.app.platform.store.SessionId;
-import onsite.app.platform.terminal.Terminal;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.RoundType;
@@ -46,14 +43,7 @@ class SqlDraftQuestionTest {
 
     @BeforeAll
     static void start() {
-        var context = new CommandContext(
-                Terminal.of(System.err, System.err, false, false, Map.of()),
-                Map.of("ONSITE_HOME", home.toString()),
-                home,
-                TestContent.ALL,
-                Optional.of(TestContent.snapshot()),
-                Clock.systemUTC(),
-                FeatureRegistry.ALL);
+        var context = TestContext.of(home, TestContent.ALL, System.err, Clock.systemUTC());
         server = Server.start(context, 0);
         api = new ApiClient(server);
     }

@@ -11,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import onsite.app.ApiClient;
@@ -103,13 +102,7 @@ final class SquashTest {
 
     private static Ran run(Path data, String... words) {
         return Ran.of(
-                Map.of("ONSITE_HOME", data.toString()),
-                data,
-                TestContent.FEW,
-                Optional.empty(),
-                Clock.systemUTC(),
-                port -> port,
-                words);
+                Map.of("ONSITE_HOME", data.toString()), data, TestContent.FEW, Clock.systemUTC(), port -> port, words);
     }
 
     private Path export(Path data) {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -15,13 +14,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import onsite.app.ApiClient;
-import onsite.app.FeatureRegistry;
 import onsite.app.PastedReadings;
 import onsite.app.RecordedVersion;
 import onsite.app.Server;
-import onsite.app.TestContent;
+import onsite.app.TestContext;
 import onsite.app.interview.reading.ScriptedReader;
-import onsite.app.platform.command.CommandContext;
 import onsite.app.platform.rounds.MockEvent;
 import onsite.app.platform.rounds.MockEventCodec;
 import onsite.app.platform.rounds.MockRoundHistory;
@@ -33,7 +30,6 @@ import onsite.app.platform.store.SessionEventLog.StoredSession;
 import onsite.app.platform.store.SessionId;
 import onsite.app.platform.store.Store;
 import onsite.app.platform.store.SubmissionId;
-import onsite.app.platform.terminal.Terminal;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.interview.RoundType;
 import org.jsoup.Jsoup;
@@ -62,14 +58,7 @@ class DesignPagesTest {
 
     @BeforeAll
     static void start() throws Exception {
-        var context = new CommandContext(
-                Terminal.of(System.out, System.err, false, false, Map.of()),
-                Map.of("ONSITE_HOME", home.toString()),
-                home,
-                TestContent.FEW,
-                Optional.empty(),
-                Clock.systemUTC(),
-                FeatureRegistry.ALL);
+        var context = TestContext.of(home, System.out);
         server = Server.start(context, 0);
         api = new ApiClient(server);
     }

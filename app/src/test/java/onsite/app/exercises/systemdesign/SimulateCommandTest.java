@@ -11,7 +11,6 @@ import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import onsite.app.Ran;
 import onsite.app.platform.terminal.Terminal;
 import onsite.app.platform.terminal.TerminalColors;
@@ -43,8 +42,7 @@ class SimulateCommandTest {
         List<String> words = new ArrayList<>(List.of("design", "simulate"));
         words.addAll(List.of(options));
         words.add(file.toString());
-        return Ran.of(
-                Map.of(), folder, folder, Optional.empty(), Clock.systemUTC(), _ -> 0, words.toArray(String[]::new));
+        return Ran.of(Map.of(), folder, folder, Clock.systemUTC(), _ -> 0, words.toArray(String[]::new));
     }
 
     @Test

@@ -15,7 +15,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -475,7 +474,7 @@ class MembersTest {
 
     private static Ran run(String... words) {
         Path home = homes.resolve("shell");
-        return Ran.of(Map.of(), home, TestContent.FEW, Optional.empty(), CLOCK, port -> 1, words);
+        return Ran.of(Map.of(), home, TestContent.FEW, CLOCK, port -> 1, words);
     }
 
     @Test

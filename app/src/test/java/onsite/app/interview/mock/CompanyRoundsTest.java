@@ -15,21 +15,19 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Random;
 import onsite.app.ApiClient;
-import onsite.app.FeatureRegistry;
 import onsite.app.PastedReadings;
 import onsite.app.Patterns;
 import onsite.app.RecordedCandidate.MovedClock;
 import onsite.app.RecordedVersion;
 import onsite.app.Server;
 import onsite.app.TestContent;
-import onsite.app.platform.command.CommandContext;
+import onsite.app.TestContext;
 import onsite.app.platform.rounds.MockEvent;
 import onsite.app.platform.rounds.MockEventCodec;
 import onsite.app.platform.rounds.RoundExerciseState.Costs;
 import onsite.app.platform.rounds.RoundPlan;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.store.SessionId;
-import onsite.app.platform.terminal.Terminal;
 import onsite.exercise.Difficulty;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Problem;
@@ -59,14 +57,7 @@ class CompanyRoundsTest {
 
     @BeforeAll
     static void start() {
-        var context = new CommandContext(
-                Terminal.of(System.out, System.err, false, false, Map.of()),
-                Map.of("ONSITE_HOME", home.toString()),
-                home,
-                TestContent.ALL,
-                Optional.empty(),
-                CLOCK,
-                FeatureRegistry.ALL);
+        var context = TestContext.of(home, TestContent.ALL, System.out, CLOCK);
         server = Server.start(context, 0);
         api = new ApiClient(server);
     }

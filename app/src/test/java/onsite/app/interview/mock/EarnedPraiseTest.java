@@ -10,22 +10,19 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Random;
 import onsite.app.ApiClient;
-import onsite.app.FeatureRegistry;
 import onsite.app.PastedReadings;
 import onsite.app.Patterns;
 import onsite.app.RecordedCandidate.MovedClock;
 import onsite.app.RecordedVersion;
 import onsite.app.Server;
 import onsite.app.TestContent;
+import onsite.app.TestContext;
 import onsite.app.interview.reading.ScriptedReader;
-import onsite.app.platform.command.CommandContext;
 import onsite.app.platform.rounds.MockEventCodec;
 import onsite.app.platform.rounds.RoundPlan;
 import onsite.app.platform.store.SessionId;
-import onsite.app.platform.terminal.Terminal;
 import onsite.coach.readiness.RoundReadiness;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Slug;
@@ -69,14 +66,7 @@ class EarnedPraiseTest {
 
     @BeforeAll
     static void start() {
-        var context = new CommandContext(
-                Terminal.of(System.out, System.err, false, false, Map.of()),
-                Map.of("ONSITE_HOME", home.toString()),
-                home,
-                TestContent.FEW,
-                Optional.empty(),
-                CLOCK,
-                FeatureRegistry.ALL);
+        var context = TestContext.of(home, System.out, CLOCK);
         server = Server.start(context, 0);
         api = new ApiClient(server);
         chat = new PastedReadings(api);

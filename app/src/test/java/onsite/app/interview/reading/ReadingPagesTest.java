@@ -18,14 +18,12 @@ import java.util.Random;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import onsite.app.ApiClient;
-import onsite.app.FeatureRegistry;
 import onsite.app.PastedReadings;
 import onsite.app.RecordedCandidate.MovedClock;
 import onsite.app.RecordedPractice;
 import onsite.app.RecordedVersion;
 import onsite.app.Server;
-import onsite.app.TestContent;
-import onsite.app.platform.command.CommandContext;
+import onsite.app.TestContext;
 import onsite.app.platform.modelclient.ChatServer;
 import onsite.app.platform.rounds.MockEvent;
 import onsite.app.platform.rounds.MockEventCodec;
@@ -35,7 +33,6 @@ import onsite.app.platform.store.ReadingStore;
 import onsite.app.platform.store.SessionId;
 import onsite.app.platform.store.Store;
 import onsite.app.platform.store.Transcript;
-import onsite.app.platform.terminal.Terminal;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.Grade;
@@ -82,14 +79,7 @@ class ReadingPagesTest {
 
     @BeforeAll
     static void start() {
-        var context = new CommandContext(
-                Terminal.of(System.out, System.err, false, false, Map.of()),
-                Map.of("ONSITE_HOME", home.toString()),
-                home,
-                TestContent.FEW,
-                Optional.empty(),
-                CLOCK,
-                FeatureRegistry.ALL);
+        var context = TestContext.of(home, System.out, CLOCK);
         server = Server.start(context, 0);
         api = new ApiClient(server);
         chat = new PastedReadings(api);

@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import onsite.app.Ran;
 import onsite.app.TestContent;
 import org.junit.jupiter.api.Tag;
@@ -31,14 +30,7 @@ class ContentCommandTest {
     private Path directory;
 
     private static Ran run(Path content, String... words) {
-        return Ran.of(
-                Map.of("ONSITE_HOME", home.toString()),
-                home,
-                content,
-                Optional.empty(),
-                Clock.systemUTC(),
-                port -> port,
-                words);
+        return Ran.of(Map.of("ONSITE_HOME", home.toString()), home, content, Clock.systemUTC(), port -> port, words);
     }
 
     @Test

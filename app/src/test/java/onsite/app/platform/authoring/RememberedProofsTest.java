@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Clock;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.app.Ran;
 import onsite.app.TestContent;
@@ -18,6 +17,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// `content check` repeats a proof unless exactly this one has passed.
 @Tag("slow")
@@ -49,7 +50,6 @@ class RememberedProofsTest {
                 Map.of("ONSITE_HOME", home.toString()),
                 home,
                 content,
-                Optional.empty(),
                 Clock.systemUTC(),
                 port -> port,
                 Stream.concat(Stream.of("content", "check"), Stream.of(words)).toArray(String[]::new));
@@ -77,12 +77,24 @@ class RememberedProofsTest {
     }
 
     @Test
-    void neitherAPartOfAProofNorAFailureCounts() throws IOException {
-        assertThat(check("--solutions", "problem:").exit()).isZero();
-        assertThat(check("--no-mutants", "problem:").exit()).isZero();
-        assertThat(check("--pages", "problem:").exit()).isZero();
-        assertThat(check("--unproved", "problem:").out()).isEqualTo("climbing-stairs\n");
+    void judgingOnlyTheSolutionsIsNoProof() {
+        assertIsNoProof("--solutions");
+    }
 
+    @Tag("long")
+    @ParameterizedTest
+    @ValueSource(strings = {"--no-mutants", "--pages"})
+    void noOtherPartOfAProofCounts(String option) {
+        assertIsNoProof(option);
+    }
+
+    private void assertIsNoProof(String option) {
+        assertThat(check(option, "problem:").exit()).isZero();
+        assertThat(check("--unproved", "problem:").out()).isEqualTo("climbing-stairs\n");
+    }
+
+    @Test
+    void aFailureIsNoProof() throws IOException {
         Path submissions = content.resolve("problems/climbing-stairs/submissions");
         Files.writeString(
                 submissions.resolve("wrong_answer/right.py"),
@@ -91,8 +103,12 @@ class RememberedProofsTest {
         assertThat(proof.out()).contains("right.py earned Accepted");
         assertThat(proof.exit()).isOne();
         assertThat(check("--unproved", "problem:").exit()).isOne();
+    }
 
-        Files.writeString(submissions.resolve("accepted/other.py"), "class Solution:\n    pass\n");
+    @Test
+    void aWrongSolutionFailsTheShortCheck() throws IOException {
+        Path other = content.resolve("problems/climbing-stairs/submissions/accepted/other.py");
+        Files.writeString(other, "class Solution:\n    pass\n");
         assertThat(check("--solutions", "problem:").out()).contains("other.py earned");
     }
 }

@@ -225,7 +225,7 @@ class KeptResultsTest {
                         usual.environment(),
                         home,
                         content,
-                        Optional.empty(),
+                        Optional.of(TestContent.snapshotOf(content)),
                         clock,
                         usual.features()),
                 0);

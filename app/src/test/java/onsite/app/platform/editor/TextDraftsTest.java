@@ -5,18 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import onsite.app.ApiClient;
-import onsite.app.FeatureRegistry;
 import onsite.app.Server;
-import onsite.app.TestContent;
-import onsite.app.platform.command.CommandContext;
-import onsite.app.platform.terminal.Terminal;
+import onsite.app.TestContext;
 import onsite.app.platform.text.RecordJson;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
@@ -37,14 +32,7 @@ class TextDraftsTest {
 
     @BeforeAll
     static void start() {
-        var context = new CommandContext(
-                Terminal.of(System.out, System.err, false, false, Map.of()),
-                Map.of("ONSITE_HOME", home.toString()),
-                home,
-                TestContent.FEW,
-                Optional.empty(),
-                Clock.systemUTC(),
-                FeatureRegistry.ALL);
+        var context = TestContext.of(home, System.out);
         server = Server.start(context, 0);
         api = new ApiClient(server);
     }

@@ -31,6 +31,7 @@ import onsite.app.FeatureRegistry;
 import onsite.app.RecordedPractice;
 import onsite.app.RootCommand;
 import onsite.app.Server;
+import onsite.app.TestContent;
 import onsite.app.TestContext;
 import onsite.app.interview.mock.MockSessionService;
 import onsite.app.platform.command.CommandContext;
@@ -107,7 +108,7 @@ class AnotherKindTest {
                 usual.environment(),
                 usual.userHome(),
                 content,
-                Optional.empty(),
+                Optional.of(TestContent.snapshotOf(content)),
                 usual.clock(),
                 Stream.concat(FeatureRegistry.ALL.stream(), Stream.of(new ExerciseTypeFeature<>(new ToyType())))
                         .toList());
@@ -269,7 +270,7 @@ class AnotherKindTest {
                         Map.of("ONSITE_HOME", folder.toString()),
                         folder,
                         context.content(),
-                        Optional.empty(),
+                        Optional.of(TestContent.snapshotOf(context.content())),
                         context.clock(),
                         context.features()),
                 port -> 1,

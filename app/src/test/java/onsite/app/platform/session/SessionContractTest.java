@@ -13,7 +13,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.Executors;
@@ -106,7 +105,7 @@ final class SessionContractTest {
                 usual.environment(),
                 usual.userHome(),
                 usual.content(),
-                Optional.of(homes.resolve("content.snapshot")),
+                usual.snapshot(),
                 time,
                 usual.features());
     }

@@ -11,7 +11,6 @@ import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import onsite.app.Ran;
 import onsite.app.TestContent;
 import onsite.app.platform.store.DataFolder;
@@ -33,13 +32,7 @@ class BackupCommandsTest {
 
     private Ran run(String... words) {
         return Ran.of(
-                Map.of(),
-                folder,
-                TestContent.FEW,
-                Optional.empty(),
-                Clock.fixed(NOON.plusSeconds(60), ZoneOffset.UTC),
-                _ -> 0,
-                words);
+                Map.of(), folder, TestContent.FEW, Clock.fixed(NOON.plusSeconds(60), ZoneOffset.UTC), _ -> 0, words);
     }
 
     private Store open(String... wins) {

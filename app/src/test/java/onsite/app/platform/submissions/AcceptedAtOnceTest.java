@@ -7,17 +7,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import onsite.app.ApiClient;
-import onsite.app.FeatureRegistry;
 import onsite.app.RecordedCandidate.MovedClock;
 import onsite.app.Server;
-import onsite.app.TestContent;
+import onsite.app.TestContext;
 import onsite.app.exercises.coding.Judgements;
-import onsite.app.platform.command.CommandContext;
 import onsite.app.platform.store.JudgingLocks;
 import onsite.app.platform.store.PersonId;
 import onsite.app.platform.store.Store;
 import onsite.app.platform.store.SubmissionId;
-import onsite.app.platform.terminal.Terminal;
 import onsite.exercise.ComplexityClass;
 import onsite.exercise.Language;
 import onsite.exercise.Slug;
@@ -40,14 +37,7 @@ class AcceptedAtOnceTest {
     @Test
     void acceptedTicksTodayBeforeTheMeasuringWhichMayCorrectTheRating() throws Exception {
         clock.setLocal("2026-11-09T12:00");
-        var context = new CommandContext(
-                Terminal.of(System.out, System.err, false, false, Map.of()),
-                Map.of("ONSITE_HOME", home.toString()),
-                home,
-                TestContent.FEW,
-                Optional.empty(),
-                clock,
-                FeatureRegistry.ALL);
+        var context = TestContext.of(home, System.out, clock);
         SubmissionId id = SubmissionId.next(clock.instant(), new Random(1));
         Submission code = Submission.of(new Slug("two-sum"), Language.JAVA, "class Solution {}")
                 .withStatedTime(Optional.of(ComplexityClass.QUADRATIC));

@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -308,14 +307,7 @@ final class TypedPlaces implements AutoCloseable {
 
     private Ran run(String... words) {
         clock.pass(Duration.ofMillis(10));
-        return Ran.of(
-                context.environment(),
-                context.userHome(),
-                context.content(),
-                Optional.empty(),
-                clock,
-                port -> port,
-                words);
+        return Ran.of(context.environment(), context.userHome(), context.content(), clock, port -> port, words);
     }
 
     private static Outcome outcome(Ran ran, Callable<?> result) throws Exception {

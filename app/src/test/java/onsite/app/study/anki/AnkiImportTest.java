@@ -22,7 +22,6 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.zip.ZipEntry;
@@ -56,13 +55,7 @@ class AnkiImportTest {
 
     private Ran run(String... words) {
         return Ran.of(
-                Map.of("ONSITE_HOME", home.toString()),
-                home,
-                TestContent.FEW,
-                Optional.empty(),
-                Clock.systemUTC(),
-                port -> port,
-                words);
+                Map.of("ONSITE_HOME", home.toString()), home, TestContent.FEW, Clock.systemUTC(), port -> port, words);
     }
 
     private Ran importing(String text) throws IOException {

@@ -9,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Map;
-import java.util.Optional;
 import java.util.zip.ZipFile;
 import onsite.app.Ran;
 import onsite.app.TestContent;
@@ -52,7 +51,6 @@ class CardsCommandTest {
                 Map.of("ONSITE_HOME", directory.resolve("home").toString()),
                 directory,
                 content,
-                Optional.empty(),
                 Clock.systemUTC(),
                 port -> port,
                 words);

@@ -11,13 +11,11 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import onsite.app.ApiClient;
-import onsite.app.FeatureRegistry;
 import onsite.app.Ran;
 import onsite.app.Server;
 import onsite.app.TestContent;
-import onsite.app.platform.command.CommandContext;
+import onsite.app.TestContext;
 import onsite.app.platform.practice.CardMarkup;
 import onsite.app.platform.store.CardPicture;
 import onsite.app.platform.store.CustomCard;
@@ -28,7 +26,6 @@ import onsite.app.platform.store.Journal;
 import onsite.app.platform.store.JournalEntryKind;
 import onsite.app.platform.store.PersonalList;
 import onsite.app.platform.store.TutorExchange;
-import onsite.app.platform.terminal.Terminal;
 import onsite.app.platform.web.EraseLink;
 import onsite.exercise.ExerciseId;
 import org.jsoup.Jsoup;
@@ -52,14 +49,7 @@ class ErasePagesTest {
 
     @BeforeAll
     static void start() {
-        var context = new CommandContext(
-                Terminal.of(System.out, System.err, false, false, Map.of()),
-                Map.of("ONSITE_HOME", home.toString()),
-                home,
-                TestContent.FEW,
-                Optional.empty(),
-                Clock.systemUTC(),
-                FeatureRegistry.ALL);
+        var context = TestContext.of(home, System.out);
         server = Server.start(context, 0);
         api = new ApiClient(server);
         journal = server.store().journal();
@@ -71,14 +61,7 @@ class ErasePagesTest {
     }
 
     private static Ran run(String... words) {
-        return Ran.of(
-                Map.of("ONSITE_HOME", home.toString()),
-                home,
-                TestContent.FEW,
-                Optional.empty(),
-                Clock.systemUTC(),
-                _ -> 0,
-                words);
+        return Ran.of(Map.of("ONSITE_HOME", home.toString()), home, TestContent.FEW, Clock.systemUTC(), _ -> 0, words);
     }
 
     private static String html(String path) throws Exception {

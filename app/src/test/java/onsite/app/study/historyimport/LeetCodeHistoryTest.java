@@ -9,7 +9,6 @@ import java.time.Clock;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import onsite.app.ApiClient;
 import onsite.app.Ran;
@@ -53,8 +52,7 @@ class LeetCodeHistoryTest {
     private Ran run(String home, String... words) {
         Map<String, String> environment =
                 Map.of("ONSITE_HOME", directory.resolve(home).toString());
-        var snapshot = Optional.of(directory.resolve("content.snapshot"));
-        return Ran.of(environment, directory, TestContent.FEW, snapshot, Clock.systemUTC(), _ -> 0, words);
+        return Ran.of(environment, directory, TestContent.FEW, Clock.systemUTC(), _ -> 0, words);
     }
 
     private void assertImported(String home) {
@@ -170,7 +168,6 @@ class LeetCodeHistoryTest {
                 environment,
                 directory,
                 Path.of("../content"),
-                Optional.empty(),
                 Clock.systemUTC(),
                 _ -> 0,
                 "import",

@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeSet;
 import onsite.app.Ran;
 import onsite.app.platform.store.JournalEntryKind;
@@ -45,13 +44,7 @@ class ImportCommandTest {
 
     private String run(Path home, String... arguments) throws Exception {
         Ran ran = Ran.of(
-                Map.of("ONSITE_HOME", home.toString()),
-                directory,
-                directory,
-                Optional.empty(),
-                Clock.systemUTC(),
-                port -> 0,
-                arguments);
+                Map.of("ONSITE_HOME", home.toString()), directory, directory, Clock.systemUTC(), port -> 0, arguments);
         assertThat(ran.exit()).as(ran.err()).isZero();
         return ran.out().strip();
     }

@@ -46,14 +46,7 @@ class ImportFlowTest {
     private Path home;
 
     private Ran run(String... words) {
-        return Ran.of(
-                Map.of("ONSITE_HOME", home.toString()),
-                home,
-                TestContent.FEW,
-                Optional.of(home.resolve("snapshot")),
-                Clock.systemUTC(),
-                _ -> 0,
-                words);
+        return Ran.of(Map.of("ONSITE_HOME", home.toString()), home, TestContent.FEW, Clock.systemUTC(), _ -> 0, words);
     }
 
     private String file(String name, String text) throws IOException {

@@ -9,16 +9,14 @@ import java.time.Clock;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.app.ApiClient;
-import onsite.app.FeatureRegistry;
 import onsite.app.Ran;
 import onsite.app.RecordedVersion;
 import onsite.app.Server;
 import onsite.app.TestContent;
+import onsite.app.TestContext;
 import onsite.app.platform.command.CommandContext;
-import onsite.app.platform.terminal.Terminal;
 import org.jsoup.Jsoup;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -106,14 +104,7 @@ class LessonsTest {
                 "lessons/links.md",
                 "# Links\n\n[Gone](/lab/gone)\n\n" + QUIZ + "\n## Practice\n\n[Shorten](/design/url-shortener)\n");
         write("designs/url-shortener/worked.md", "# Design a shortener\n\nLinks get short. Use a counter.\n");
-        context = new CommandContext(
-                Terminal.of(System.out, System.err, false, false, Map.of()),
-                Map.of("ONSITE_HOME", home.toString()),
-                home,
-                content,
-                Optional.empty(),
-                Clock.systemUTC(),
-                FeatureRegistry.ALL);
+        context = TestContext.of(home, content, System.out, Clock.systemUTC());
         server = Server.start(context, 0);
         api = new ApiClient(server);
     }
@@ -243,16 +234,8 @@ class LessonsTest {
     @Test
     @Tag("slow")
     void theContentCheckNamesTheLineOfEveryFalseClaim() throws Exception {
-        Ran ran = Ran.of(
-                context.environment(),
-                home,
-                content,
-                Optional.empty(),
-                Clock.systemUTC(),
-                _ -> 0,
-                "content",
-                "check",
-                "lesson:");
+        Ran ran =
+                Ran.of(context.environment(), home, content, Clock.systemUTC(), _ -> 0, "content", "check", "lesson:");
 
         assertThat(ran.out())
                 .contains(

@@ -5,15 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Map;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import onsite.app.ApiClient;
-import onsite.app.FeatureRegistry;
 import onsite.app.Server;
 import onsite.app.TestContent;
-import onsite.app.platform.command.CommandContext;
-import onsite.app.platform.terminal.Terminal;
+import onsite.app.TestContext;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,14 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RightPredictionTest {
     @Test
     void onlyARightPredictionIsCalledRight(@TempDir Path home) throws Exception {
-        var context = new CommandContext(
-                Terminal.of(System.out, System.err, false, false, Map.of()),
-                Map.of("ONSITE_HOME", home.toString()),
-                home,
-                TestContent.ALL,
-                Optional.empty(),
-                Clock.systemUTC(),
-                FeatureRegistry.ALL);
+        var context = TestContext.of(home, TestContent.ALL, System.out, Clock.systemUTC());
         try (Server server = Server.start(context, 0)) {
             var api = new ApiClient(server);
             assertThat(predict(api, "hashing", "[1,1]")).contains("You're right: this code has a bug.");

@@ -8,7 +8,6 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import onsite.app.ApiClient;
 import onsite.app.FeatureRegistry;
 import onsite.app.Ran;
@@ -16,14 +15,13 @@ import onsite.app.RecordedCandidate.MovedClock;
 import onsite.app.RecordedVersion;
 import onsite.app.Server;
 import onsite.app.TestContent;
-import onsite.app.platform.command.CommandContext;
+import onsite.app.TestContext;
 import onsite.app.platform.context.Feature;
 import onsite.app.platform.context.Notebook;
 import onsite.app.platform.practice.ExerciseRegistry;
 import onsite.app.platform.practice.ExercisesOfType;
 import onsite.app.platform.store.JournalEntryKind;
 import onsite.app.platform.store.Store;
-import onsite.app.platform.terminal.Terminal;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.ExerciseInfo;
 import org.jsoup.Jsoup;
@@ -47,14 +45,7 @@ class ListsAndNotesTest {
 
     @BeforeAll
     static void start() {
-        var context = new CommandContext(
-                Terminal.of(System.out, System.err, false, false, Map.of()),
-                Map.of("ONSITE_HOME", home.toString()),
-                home,
-                TestContent.ALL,
-                Optional.empty(),
-                CLOCK,
-                FeatureRegistry.ALL);
+        var context = TestContext.of(home, TestContent.ALL, System.out, CLOCK);
         server = Server.start(context, 0);
         api = new ApiClient(server);
     }
@@ -251,8 +242,7 @@ class ListsAndNotesTest {
     }
 
     private static Ran onsite(Path data, String... words) {
-        return Ran.of(
-                Map.of("ONSITE_HOME", data.toString()), data, TestContent.FEW, Optional.empty(), CLOCK, _ -> 0, words);
+        return Ran.of(Map.of("ONSITE_HOME", data.toString()), data, TestContent.FEW, CLOCK, _ -> 0, words);
     }
 
     @Test

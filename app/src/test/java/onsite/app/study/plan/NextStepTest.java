@@ -10,20 +10,18 @@ import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import onsite.app.ApiClient;
-import onsite.app.FeatureRegistry;
 import onsite.app.Patterns;
 import onsite.app.RecordedCandidate.MovedClock;
 import onsite.app.Server;
-import onsite.app.TestContent;
+import onsite.app.TestContext;
 import onsite.app.platform.command.CommandContext;
 import onsite.app.platform.rounds.MockRoundHistory;
 import onsite.app.platform.store.PracticeEntry;
 import onsite.app.platform.store.Store;
-import onsite.app.platform.terminal.Terminal;
 import onsite.coach.memory.Rating;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.interview.RoundType;
@@ -51,14 +49,7 @@ class NextStepTest {
     @BeforeEach
     void start() throws Exception {
         clock.setLocal("2026-11-09T12:00");
-        context = new CommandContext(
-                Terminal.of(System.out, System.err, false, false, Map.of()),
-                Map.of("ONSITE_HOME", home.toString()),
-                home,
-                TestContent.FEW,
-                Optional.empty(),
-                clock,
-                FeatureRegistry.ALL);
+        context = TestContext.of(home, System.out, clock);
         server = Server.start(context, 0);
         api = new ApiClient(server.address());
     }
@@ -223,7 +214,7 @@ class NextStepTest {
         tools.put("stories", "#story-form textarea");
         assertThat(examples.keySet()).containsExactlyInAnyOrderElementsOf(tools.keySet());
         for (var example : examples.entrySet()) {
-            assertThat(select(example.getValue(), tools.get(example.getKey())))
+            assertThat(select(example.getValue(), Objects.requireNonNull(tools.get(example.getKey()))))
                     .as(example.getValue())
                     .isNotEmpty();
         }

@@ -53,14 +53,7 @@ class PlanCommandTest {
     private Path directory;
 
     private Ran run(String... words) {
-        return Ran.of(
-                Map.of("ONSITE_HOME", directory.toString()),
-                directory,
-                TestContent.FEW,
-                Optional.empty(),
-                NOON,
-                port -> 0,
-                words);
+        return Ran.of(Map.of("ONSITE_HOME", directory.toString()), directory, TestContent.FEW, NOON, port -> 0, words);
     }
 
     private static void assertFitsTheTerminal(Ran ran) {

@@ -10,15 +10,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import onsite.app.ApiClient;
-import onsite.app.FeatureRegistry;
 import onsite.app.RecordedCandidate.MovedClock;
 import onsite.app.Server;
-import onsite.app.TestContent;
+import onsite.app.TestContext;
 import onsite.app.platform.command.CommandContext;
 import onsite.app.platform.store.PracticeEntry;
 import onsite.app.platform.store.Store;
 import onsite.app.platform.store.SubmissionId;
-import onsite.app.platform.terminal.Terminal;
 import onsite.coach.memory.Rating;
 import onsite.exercise.ExerciseId;
 import org.junit.jupiter.api.AfterEach;
@@ -41,14 +39,7 @@ class PlanPageTest {
     @BeforeEach
     void start() throws Exception {
         clock.setLocal("2026-11-09T12:00");
-        context = new CommandContext(
-                Terminal.of(System.out, System.err, false, false, Map.of()),
-                Map.of("ONSITE_HOME", home.toString()),
-                home,
-                TestContent.FEW,
-                Optional.empty(),
-                clock,
-                FeatureRegistry.ALL);
+        context = TestContext.of(home, System.out, clock);
         server = Server.start(context, 0);
         api = new ApiClient(server.address());
     }

@@ -50,9 +50,6 @@ class FourWeeksTest {
             "grid-islands",
             "subsets");
 
-    @TempDir
-    private static Path shared;
-
     private ScriptedCandidate candidate;
 
     private interface Habit {
@@ -62,7 +59,7 @@ class FourWeeksTest {
 
     @BeforeEach
     void start(@TempDir Path home) throws Exception {
-        candidate = new ScriptedCandidate(home, TestContent.FEW, shared.resolve("content.snapshot"));
+        candidate = new ScriptedCandidate(home, TestContent.FEW);
     }
 
     @AfterEach

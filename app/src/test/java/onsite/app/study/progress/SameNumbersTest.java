@@ -28,7 +28,7 @@ class SameNumbersTest {
 
     @BeforeEach
     void start(@TempDir Path home) throws Exception {
-        candidate = new ScriptedCandidate(home, TestContent.ALL, TestContent.snapshot());
+        candidate = new ScriptedCandidate(home, TestContent.ALL);
     }
 
     @AfterEach

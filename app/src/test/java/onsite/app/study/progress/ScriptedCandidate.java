@@ -10,19 +10,17 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.Map;
-import java.util.Optional;
 import onsite.app.ApiClient;
-import onsite.app.FeatureRegistry;
 import onsite.app.Patterns;
 import onsite.app.Ran;
 import onsite.app.RecordedCandidate.MovedClock;
 import onsite.app.RecordedPractice;
 import onsite.app.Server;
+import onsite.app.TestContext;
 import onsite.app.platform.command.CommandContext;
 import onsite.app.platform.rounds.MockEventCodec;
 import onsite.app.platform.rounds.RoundPlan;
 import onsite.app.platform.store.SessionId;
-import onsite.app.platform.terminal.Terminal;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.jsoup.nodes.Element;
@@ -36,16 +34,9 @@ final class ScriptedCandidate implements AutoCloseable {
     private final Server server;
     private final ApiClient api;
 
-    ScriptedCandidate(Path home, Path content, Path snapshot) throws Exception {
+    ScriptedCandidate(Path home, Path content) throws Exception {
         beginDay(0);
-        context = new CommandContext(
-                Terminal.of(System.out, System.err, false, false, Map.of()),
-                Map.of("ONSITE_HOME", home.toString()),
-                home,
-                content,
-                Optional.of(snapshot),
-                clock,
-                FeatureRegistry.ALL);
+        context = TestContext.of(home, content, System.out, clock);
         server = Server.start(context, 0);
         api = new ApiClient(server.address());
         String date = FIRST_DAY.plusDays(30).toString();
@@ -93,8 +84,7 @@ final class ScriptedCandidate implements AutoCloseable {
     }
 
     String terminal(String... words) {
-        Ran ran = Ran.of(
-                context.environment(), context.userHome(), context.content(), context.snapshot(), clock, _ -> 0, words);
+        Ran ran = Ran.of(context.environment(), context.userHome(), context.content(), clock, _ -> 0, words);
         assertThat(ran.exit()).as(ran.err()).isZero();
         return ran.out();
     }
