@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import onsite.app.platform.command.CommandContext;
 import onsite.app.platform.rounds.ImportedRoundValidator;
 import onsite.app.platform.store.BackupService;
+import onsite.app.platform.store.CardAllowance;
 import onsite.app.platform.store.DataFolder;
 import onsite.app.platform.store.DiskFullException;
 import onsite.app.platform.store.ExportArchive;
@@ -34,7 +35,8 @@ import picocli.CommandLine.Parameters;
 /// A restore is an import, so it only adds rows, and a running server sees them at once.
 @Command(name = "restore", description = "Brings back what's missing from a backup. Keeps what you've done since.")
 public final class RestoreCommand implements Callable<Integer> {
-    /// The kinds of entries that a restore undeletes. Transcripts, and whatever else was erased, stay erased.
+    /// The kinds whose entries a restore undeletes one by one. Applications and cards have their own rules.
+    /// Transcripts, and whatever else was erased, stay erased.
     private static final List<JournalEntryKind<?>> DELETABLE = List.of(
             JournalEntryKind.STORY,
             JournalEntryKind.OFFER,
@@ -66,11 +68,11 @@ public final class RestoreCommand implements Callable<Integer> {
             RecoverCommand.recover(context);
             try (Store store = Store.open(database)) {
                 ImportResult imported = add(backup.store(), store, file);
-                int undeleted = 0;
-                for (JournalEntryKind<?> kind : DELETABLE) {
-                    undeleted += undelete(kind, backup.store().journal(), store.journal());
+                Journal saved = backup.store().journal();
+                out.println(words(file, imported, undelete(saved, store.journal())));
+                if (!store.journal().cards().removedSince(saved.cards()).isEmpty()) {
+                    out.println("Some deleted cards didn't come back, because of " + CardAllowance.LIMIT + ".");
                 }
-                out.println(words(file, imported, undeleted));
             }
         }
         return ExitCode.DONE;
@@ -109,6 +111,15 @@ public final class RestoreCommand implements Callable<Integer> {
         } finally {
             Files.deleteIfExists(export);
         }
+    }
+
+    private int undelete(Journal backup, Journal journal) {
+        int undeleted = journal.applications().undelete(backup.applications(), context.now())
+                + journal.cards().undelete(backup.cards(), context.now());
+        for (JournalEntryKind<?> kind : DELETABLE) {
+            undeleted += undelete(kind, backup, journal);
+        }
+        return undeleted;
     }
 
     private <T> int undelete(JournalEntryKind<T> kind, Journal backup, Journal journal) {

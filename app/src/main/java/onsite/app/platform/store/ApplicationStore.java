@@ -18,6 +18,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 import onsite.app.platform.store.ImportEntryMerger.Row;
 import onsite.career.application.Application;
 import onsite.career.application.ApplicationBoard;
@@ -308,5 +309,23 @@ public final class ApplicationStore {
     /// @param change its time
     public void undo(SubmissionId id, Instant change, Instant now) {
         changes.remove(id(id, change), now);
+    }
+
+    /// Brings back the applications that a backup has, and that were removed here. If only some of an application's
+    /// changes were undone, they stay undone.
+    ///
+    /// @return how many applications came back
+    public int undelete(ApplicationStore backup, Instant now) {
+        Set<String> kept = ids();
+        for (JournalEntry<StoredChange> change : backup.changes.current()) {
+            if (!kept.contains(application(change.id()))) {
+                changes.restore(change.id(), now);
+            }
+        }
+        return ids().size() - kept.size();
+    }
+
+    private Set<String> ids() {
+        return changes.current().stream().map(entry -> application(entry.id())).collect(Collectors.toSet());
     }
 }

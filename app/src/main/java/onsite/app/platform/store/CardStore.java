@@ -121,6 +121,35 @@ public final class CardStore {
         return true;
     }
 
+    /// Brings back the decks and the single cards that a backup has, and that were removed here, as far as the
+    /// [CardAllowance] permits.
+    ///
+    /// @return how many cards came back
+    public int undelete(CardStore backup, Instant now) {
+        int before = cards.current().size();
+        Set<String> decks = backup.cards.current().stream()
+                .map(card -> card.body().deckName())
+                .collect(Collectors.toSet());
+        decks(Status.REMOVED).stream().filter(decks::contains).forEach(deck -> restore(deck, now));
+        CardAllowance allowance = allowance();
+        for (JournalEntry<CustomCard> card : removedSince(backup)) {
+            if (allowance.take(card.body())) {
+                cards.restore(card.id(), now);
+            }
+        }
+        return cards.current().size() - before;
+    }
+
+    /// The cards that a backup has, and that were removed here.
+    public List<JournalEntry<CustomCard>> removedSince(CardStore backup) {
+        Set<String> kept = cards.current().stream().map(JournalEntry::id).collect(Collectors.toSet());
+        return backup.cards.current().stream()
+                .map(JournalEntry::id)
+                .filter(id -> !kept.contains(id))
+                .flatMap(id -> cards.find(id).stream())
+                .toList();
+    }
+
     public CardAllowance allowance() {
         return new CardAllowance(cards.current());
     }

@@ -11,12 +11,20 @@ import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import onsite.app.Ran;
 import onsite.app.TestContent;
+import onsite.app.platform.store.ApplicationStore;
+import onsite.app.platform.store.CardDeckState;
+import onsite.app.platform.store.CustomCard;
 import onsite.app.platform.store.DataFolder;
 import onsite.app.platform.store.JournalEntries;
+import onsite.app.platform.store.JournalEntry;
 import onsite.app.platform.store.JournalEntryKind;
 import onsite.app.platform.store.Store;
+import onsite.app.platform.store.SubmissionId;
+import onsite.career.application.Application;
+import onsite.career.application.TrackedApplication;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -64,6 +72,49 @@ class BackupCommandsTest {
             assertThat(wins(store)).containsExactly("won a", "edited", "new");
             assertThat(run("restore").out()).contains("is already here");
             assertThat(run("backup", "--list").out()).contains("manual-").hasLineCount(1);
+        }
+    }
+
+    @Test
+    void aRemovedApplicationComesBackButAnUndoneChangeDoesnt() {
+        var removed = new SubmissionId("0".repeat(26));
+        var corrected = new SubmissionId("1".repeat(26));
+        Instant later = NOON.plusSeconds(1);
+        try (Store store = open()) {
+            ApplicationStore applications = store.journal().applications();
+            applications.add(removed, Application.to("Stripe", "SRE"), Optional.empty(), NOON);
+            applications.add(corrected, Application.to("Acme", "SRE"), Optional.empty(), NOON);
+            applications.add(corrected, Application.to("Acme", "a mistake"), Optional.empty(), later);
+            run("backup");
+            applications.undo(removed, NOON, later);
+            applications.undo(corrected, later, later);
+
+            assertThat(run("restore").out()).startsWith("Restored 1 item that you had deleted");
+
+            assertThat(applications.all(ZoneOffset.UTC))
+                    .extracting(TrackedApplication::now)
+                    .containsExactlyInAnyOrder(Application.to("Stripe", "SRE"), Application.to("Acme", "SRE"));
+            assertThat(run("restore").out()).contains("is already here");
+        }
+    }
+
+    @Test
+    void removedCardsAndDecksComeBack() {
+        try (Store store = open()) {
+            JournalEntries<CustomCard> cards = store.journal().entries(JournalEntryKind.OWN_CARD);
+            cards.put("a", new CustomCard("What is a quorum?", "A majority."), NOON);
+            cards.put("b", new CustomCard("What is a lease?", "A lock that expires.", Optional.of("Locks")), NOON);
+            run("backup");
+            cards.remove("a", NOON);
+            store.journal().cards().remove("Locks", NOON);
+
+            assertThat(run("restore").out())
+                    .startsWith("Restored 2 items that you had deleted")
+                    .hasLineCount(1);
+
+            assertThat(cards.current()).extracting(JournalEntry::id).containsExactly("a", "b");
+            assertThat(store.journal().cards().decks(CardDeckState.Status.REMOVED))
+                    .isEmpty();
         }
     }
 
