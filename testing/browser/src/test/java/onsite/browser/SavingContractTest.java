@@ -30,7 +30,7 @@ final class SavingContractTest {
             window.setTimeout = (call, millis = 0) => setTimeoutSlowly(call, millis === 600 || millis === 2000 ? 100 : millis);
             """;
 
-    /// The editor, the board, a field of an interview, an answer, and a form. The other places save like one of these.
+    /// The places that CI tests: the editor, the board, an interview's field, an answer, and two forms.
     private static final String TYPICAL = "CODE|WHITEBOARD|API|ANSWER|NOTE|STORY";
 
     @Tag("long")
