@@ -41,9 +41,11 @@ import onsite.runner.ProgramRunnerSettings;
 import onsite.runner.sandbox.Sandbox;
 import onsite.runner.sandbox.SandboxSelector;
 import onsite.runner.sandbox.SandboxSpec;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The dependency rules of ARCHITECTURE.md.
+@Tag("slow")
 class ArchitectureTest {
     private static final Path APP = Path.of("src/main/java/onsite/app");
 

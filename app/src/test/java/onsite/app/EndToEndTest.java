@@ -37,10 +37,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.FieldSource;
 
-/// Onsite's main job, over HTTP and with the real content: for one exercise of every type, in each
-/// language that is installed, a wrong attempt fails and a right one passes.
+/// Onsite's main job, over HTTP and with the real content: for one exercise of every type, a wrong
+/// attempt fails and a right one passes. The fast tests try one language, and the slow ones the others.
 @Tag("end-to-end")
 @Timeout(300)
 class EndToEndTest {
@@ -100,8 +99,14 @@ class EndToEndTest {
         return json(response);
     }
 
+    @Test
+    void aCodingProblemIsJudgedInJava() throws Exception {
+        aCodingProblemIsJudged(Language.JAVA);
+    }
+
+    @Tag("slow")
     @ParameterizedTest
-    @FieldSource("onsite.exercise.Language#CORE")
+    @EnumSource(names = {"PYTHON", "GO"})
     void aCodingProblemIsJudged(Language language) throws Exception {
         String right = read("problems/two-sum/submissions/accepted/" + language.fileName());
         String wrong = switch (language) {
@@ -124,9 +129,18 @@ class EndToEndTest {
         aThreadingKataIsJudged(Language.GO);
     }
 
-    @ParameterizedTest
-    @EnumSource(names = {"JAVA", "PYTHON"})
-    void aThreadingKataIsJudged(Language language) throws Exception {
+    @Test
+    void aThreadingKataIsJudgedInJava() throws Exception {
+        aThreadingKataIsJudged(Language.JAVA);
+    }
+
+    @Tag("slow")
+    @Test
+    void aThreadingKataIsJudgedInPython() throws Exception {
+        aThreadingKataIsJudged(Language.PYTHON);
+    }
+
+    private static void aThreadingKataIsJudged(Language language) throws Exception {
         String folder = "threads/hit-counter/" + (language == Language.JAVA ? "" : language.id());
         String extension = "." + language.extension();
 
@@ -134,8 +148,14 @@ class EndToEndTest {
         assertVerdict("AC", "kata:hit-counter", language, read(folder + "/correct/reference" + extension));
     }
 
+    @Test
+    void anObjectDesignIsJudgedInJava() throws Exception {
+        anObjectDesignIsJudged(Language.JAVA);
+    }
+
+    @Tag("slow")
     @ParameterizedTest
-    @FieldSource("onsite.exercise.Language#CORE")
+    @EnumSource(names = {"PYTHON", "GO"})
     void anObjectDesignIsJudged(Language language) throws Exception {
         DesignStage stage = Objects.requireNonNull(
                         ObjectDesignCatalog.read(CONTENT).designs().get(new Slug("parking-lot")))
@@ -152,8 +172,14 @@ class EndToEndTest {
         assertVerdict("AC", "object:parking-lot-stage-1", language, stage.reference());
     }
 
+    @Test
+    void aLabIsJudgedInJava() throws Exception {
+        aLabIsJudged(Language.JAVA);
+    }
+
+    @Tag("slow")
     @ParameterizedTest
-    @FieldSource("onsite.exercise.Language#CORE")
+    @EnumSource(names = {"PYTHON", "GO"})
     void aLabIsJudged(Language language) throws Exception {
         String file = language == Language.JAVA ? "IdGenerator.java" : "id_generator." + language.extension();
         String stage = "lab:unique-ids-stage-1";
@@ -162,8 +188,14 @@ class EndToEndTest {
         assertVerdict("AC", stage, language, read("labs/unique-ids/stage-1/solution/" + file));
     }
 
+    @Test
+    void aBugSquashIsJudgedInJava() throws Exception {
+        aBugSquashIsJudged(Language.JAVA);
+    }
+
+    @Tag("slow")
     @ParameterizedTest
-    @FieldSource("onsite.exercise.Language#CORE")
+    @EnumSource(names = {"PYTHON", "GO"})
     void aBugSquashIsJudged(Language language) throws Exception {
         BugSquash squash = SquashCatalog.read(CONTENT).all().stream()
                 .filter(each -> each.about().language() == language)
@@ -184,9 +216,18 @@ class EndToEndTest {
         anAssistedRoundIsJudged(Language.JAVA);
     }
 
-    @ParameterizedTest
-    @EnumSource(names = {"PYTHON", "GO"})
-    void anAssistedRoundIsJudged(Language language) throws Exception {
+    @Test
+    void anAssistedRoundIsJudgedInPython() throws Exception {
+        anAssistedRoundIsJudged(Language.PYTHON);
+    }
+
+    @Tag("slow")
+    @Test
+    void anAssistedRoundIsJudgedInGo() throws Exception {
+        anAssistedRoundIsJudged(Language.GO);
+    }
+
+    private static void anAssistedRoundIsJudged(Language language) throws Exception {
         AssistedExercise round = AssistedCatalog.read(CONTENT).all().stream()
                 .filter(each -> each.about().language() == language)
                 .findFirst()

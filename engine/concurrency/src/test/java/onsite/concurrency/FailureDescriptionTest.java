@@ -64,6 +64,7 @@ class FailureDescriptionTest {
     }
 
     @Test
+    @Tag("slow")
     void everyProgramIsTiedToAPromiseOfItsStatement() {
         assertThat(KataCatalog.read(Fixture.content()).diagnostics()).isEmpty();
         for (Kata kata : KATAS.values()) {

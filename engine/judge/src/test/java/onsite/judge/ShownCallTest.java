@@ -91,6 +91,7 @@ class ShownCallTest {
 
     @ParameterizedTest
     @MethodSource("withShownCall")
+    @Tag("slow")
     void aDamagedExampleIsReadOrRefusedWithASentence(String slug) {
         var random = new Random(slug.hashCode());
         List<String> pieces = List.of("", "0", "-1", "7", "2147483647", "[]", "[", ",", "\"a\"", "null");

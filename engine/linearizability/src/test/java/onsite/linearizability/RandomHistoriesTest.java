@@ -3,6 +3,7 @@ package onsite.linearizability;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -23,6 +24,7 @@ class RandomHistoriesTest {
     /// Many of these histories can't be explained, and the search has to find out which ones.
     @ParameterizedTest
     @EnumSource
+    @Tag("slow")
     void findsWhatTryingEveryOrderFinds(Plain plain) {
         int violations = 0;
         for (int seed = 0; seed < 500; seed++) {

@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import onsite.exercise.Judgement;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Sessions in this process, with real classes from the real compiler.
@@ -94,6 +95,7 @@ class RunSessionTest {
         }
 
         @Test
+        @Tag("slow")
         void whatIsGivenBackIsNotLive() throws IOException {
             String source = """
                     class Solution {
@@ -253,6 +255,7 @@ class RunSessionTest {
         }
 
         @Test
+        @Tag("slow")
         void aCycleIsFoundWhereverItBegins() throws IOException {
             for (int length = 1; length <= 9; length++) {
                 for (int entry = 0; entry < length; entry++) {

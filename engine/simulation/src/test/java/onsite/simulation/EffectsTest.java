@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import onsite.simulation.run.ObjectiveViolation;
 import onsite.simulation.run.Simulation;
 import onsite.simulation.run.SimulationResult;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -45,6 +46,7 @@ class EffectsTest {
             timeout: 1s, retries: 1, key: true     | times: 1                                 | 0     | 2
             key: true                              | timeout: 1s, retries: 1                  | 1     | 2
             """)
+    @Tag("slow")
     void theCountsFollowFromHowManyCallsInARowAreLate(String fromApi, String fromPayments, int twice, int unrecorded) {
         var all = run("", fromApi, fromPayments).whole().all();
 

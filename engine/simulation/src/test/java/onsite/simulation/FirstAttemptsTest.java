@@ -12,6 +12,7 @@ import onsite.simulation.advice.SuggestedFix;
 import onsite.simulation.design.ArchitectureFile;
 import onsite.simulation.run.Simulation;
 import onsite.simulation.run.SimulationResult;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,6 +33,7 @@ class FirstAttemptsTest {
         "single-database, app: 28 servers instead of 16",
         "blocking-chain, a timeout of 100 ms .*"
     })
+    @Tag("slow")
     void adviceLeavesNoBacklogBehind(String name, String change) throws IOException {
         assertThat(SuggestedFix.find(run(name)).orElseThrow().changes())
                 .singleElement()

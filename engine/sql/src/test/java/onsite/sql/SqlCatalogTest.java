@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import onsite.catalog.Diagnostics;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class SqlCatalogTest {
     @Test
+    @Tag("slow")
     void everyExerciseLoadsAndHasItsOwnPlace() {
         var diagnostics = new Diagnostics();
         List<SqlExercise> all = SqlCatalog.read(TestJudge.CONTENT, diagnostics);

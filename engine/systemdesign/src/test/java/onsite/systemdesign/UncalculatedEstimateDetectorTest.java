@@ -99,6 +99,7 @@ class UncalculatedEstimateDetectorTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"news-feed", "llm-gateway"})
+    @Tag("slow")
     void ourOwnCalculationsCountWithAnyNumbers(String system) {
         for (ScaleParameters scale : ScaleRandomizer.all(Candidate.interview(system), Level.JUNIOR)) {
             RequiredEstimates work = new Candidate(system, ScaleRandomizer.text(scale))

@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import onsite.app.platform.practice.CardMarkup;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Element;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class CardSideTest {
@@ -85,6 +86,7 @@ class CardSideTest {
     }
 
     @Test
+    @Tag("slow")
     void deepNestingAndLongRunsAreRead() {
         for (String part :
                 List.of("<div>", "<ul><li>", "<blockquote>", "<table><tr><td>", "<b>", "<hr>", "\\(", "[$]")) {
@@ -93,6 +95,7 @@ class CardSideTest {
     }
 
     @Test
+    @Tag("slow")
     void anyHtmlShowsTheCharactersThatABrowserShows() {
         String tags = "<b> </b> <i> </i> <code> </code> <pre> </pre> <div> </div> <p> <br>"
                 + " <ul> <ol> <li> </ul> <h2> </h2> <blockquote> <hr> <table><tr><td>x<td> </table> </a>";

@@ -28,6 +28,7 @@ import org.jsoup.Jsoup;
 import org.jsoup.select.Elements;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -167,6 +168,7 @@ class ListsAndNotesTest {
     }
 
     @Test
+    @Tag("slow")
     void everyKindOfExerciseShowsItsNote() throws Exception {
         for (ExercisesOfType type : Feature.exercises(
                         FeatureRegistry.ALL, TestContent.all(), server.store().journal())

@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -19,6 +20,7 @@ final class RoutineChangesTest {
 
     @ParameterizedTest
     @MethodSource("slugs")
+    @Tag("slow")
     void everyServiceCanBeRolledBackAndTheDrillsOwnChangesMove(String slug) {
         Drill written = TestDrills.drill(slug);
         var places = new HashSet<Integer>();

@@ -159,6 +159,7 @@ class ComplexityCurveFitTest {
     }
 
     @Test
+    @Tag("slow")
     void slowerClassesAreNamedOrLeftOpenAndFasterOnesAreNoReproach() {
         Set<ComplexityClass> plain = EnumSet.of(
                 ComplexityClass.LINEAR, ComplexityClass.QUADRATIC, ComplexityClass.CUBIC, ComplexityClass.EXPONENTIAL);

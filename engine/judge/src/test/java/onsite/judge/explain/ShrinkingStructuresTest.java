@@ -18,11 +18,13 @@ import java.util.stream.IntStream;
 import onsite.exercise.Parameter;
 import onsite.exercise.Signature;
 import onsite.exercise.Type;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Lists, trees, graphs and the calls of a class stay what they are while they shrink.
 class ShrinkingStructuresTest {
     @Test
+    @Tag("slow")
     void aHundredElementsStayWhereAHundredAreNeeded() {
         String values = IntStream.range(0, 300).mapToObj(Integer::toString).collect(Collectors.joining(","));
         var found = shrunk(

@@ -14,8 +14,10 @@ import onsite.runner.java.JavaToolchain;
 import onsite.runner.java.JavacProcessPool;
 import onsite.runner.sandbox.SandboxSelector;
 import onsite.runner.sandbox.SharedLibraries;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class TestSuiteProcessTest {
     private static final Problem TWO_SUM = ProblemCatalog.read(Path.of("../../content"))
             .problem(new Slug("two-sum"))

@@ -12,6 +12,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -50,6 +51,7 @@ class PooledHttpClientTest {
     }
 
     @Test
+    @Tag("slow")
     void noWriteFailsOnAConnectionToAServerThatWasReplaced() throws IOException {
         Javalin server = echo(0);
         int port = server.port();

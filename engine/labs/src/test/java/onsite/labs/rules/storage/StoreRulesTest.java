@@ -236,6 +236,7 @@ class StoreRulesTest {
     }
 
     @Test
+    @Tag("slow")
     void crashesHitEveryStepAndTheirStoriesGiveTheSameRunAgain() {
         BiFunction<String, String, List<ServerAction>> server = (method, client) -> method.equals(HandlerCall.START)
                 ? List.of()
