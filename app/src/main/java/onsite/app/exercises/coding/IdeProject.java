@@ -23,6 +23,7 @@ import onsite.exercise.Driver;
 import onsite.exercise.Language;
 import onsite.exercise.Parameter;
 import onsite.exercise.Problem;
+import onsite.exercise.ShownCall;
 import onsite.exercise.Signature;
 import onsite.exercise.Signature.Answer;
 import onsite.exercise.Signature.Method;
@@ -118,14 +119,14 @@ final class IdeProject {
                 problem.signature() instanceof Signature.ClassOf
                         ? "\"%1$s\": New%1$s".formatted(target.name())
                         : methods(this::goFunction, ", ");
-            case "cppConstructor" -> target.name() + cppTypes(target.constructor());
+            case "cppConstructor" -> target.name() + cppTypes(target.constructor(), Set.of());
             case "cppMethods" ->
                 methods(
                         method -> "METHOD(\"%s\", %s%s)"
                                 .formatted(
                                         method.name(),
                                         CppSignatures.name(method.name()),
-                                        cppTypes(method.parameters())),
+                                        cppTypes(method.parameters(), characters(method))),
                         "\n        ");
             default -> resource(name).stripTrailing();
         };
@@ -162,9 +163,17 @@ final class IdeProject {
         return target.methods().stream().map(text).collect(joining(separator));
     }
 
-    private static String cppTypes(List<Parameter> parameters) {
+    /// The parameters for which the starter code takes arrays of characters, although the examples have strings. A
+    /// driver or an adapter converts them itself.
+    private Set<String> characters(Method method) {
+        return call.isEmpty() ? method.shownAs().map(ShownCall::characters).orElse(Set.of()) : Set.of();
+    }
+
+    private static String cppTypes(List<Parameter> parameters, Set<String> characters) {
         return parameters.stream()
-                .map(each -> ", " + CppSignatures.type(each.type()))
+                .map(each -> ", "
+                        + CppSignatures.type(each.type())
+                                .replace("string", characters.contains(each.name()) ? "vector<char>" : "string"))
                 .collect(joining());
     }
 
@@ -190,10 +199,10 @@ final class IdeProject {
                 json.put("back", back.name());
             }
         }
-        types(target.constructor()).forEach(json.putArray("constructor")::add);
+        types(target.constructor(), Set.of()).forEach(json.putArray("constructor")::add);
         for (Method method : target.methods()) {
             ObjectNode entry = json.withObjectProperty("methods").putObject(method.name());
-            types(method.parameters()).forEach(entry.putArray("parameters")::add);
+            types(method.parameters(), characters(method)).forEach(entry.putArray("parameters")::add);
             entry.put("result", name(method.result()));
         }
         // The programs compare text, and languages print doubles differently.
@@ -215,8 +224,11 @@ final class IdeProject {
         };
     }
 
-    private static Stream<String> types(List<Parameter> parameters) {
-        return parameters.stream().map(each -> name(each.type()));
+    private static Stream<String> types(List<Parameter> parameters, Set<String> characters) {
+        return parameters.stream()
+                .map(each -> characters.contains(each.name())
+                        ? name(each.type()).replace("string", "char[]")
+                        : name(each.type()));
     }
 
     /// Writes `list<T>` as `T[]`.

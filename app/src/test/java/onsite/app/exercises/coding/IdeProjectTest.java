@@ -95,6 +95,30 @@ class IdeProjectTest {
     }
 
     @Test
+    void aGridOfCharactersCanBeChangedAsInTheJudge() throws Exception {
+        Path folder = start(TestContent.FEW, "grid-islands", Language.PYTHON);
+        Path file = folder.resolve("solution.py");
+        Files.writeString(file, Files.readString(file).replace("return 0", "grid[0][0] = '7'; return int(grid[0][0])"));
+
+        assertThat(launch(folder)).contains("  yours     7 ");
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @EnumSource(names = {"JAVA", "GO", "CPP", "JAVASCRIPT"})
+    void soCanItInTheOtherLanguages(Language language) throws Exception {
+        assumeInstalled(language);
+        Path folder = start(TestContent.FEW, "grid-islands", language);
+        Path file = folder.resolve(language.fileName());
+        String change = language == Language.GO
+                ? "grid[0][0] = '7'; return int(grid[0][0] - '0')"
+                : "grid[0][0] = '7'; return grid[0][0] - '0'";
+        Files.writeString(file, Files.readString(file).replace("return 0", change));
+
+        assertThat(launch(folder)).contains("  yours     7 ");
+    }
+
+    @Test
     void startKeepsTheFilesThatAreThere() throws IOException {
         Path mine = Files.writeString(
                 Files.createDirectory(directory.resolve(".vscode")).resolve("launch.json"), "mine");

@@ -65,7 +65,7 @@ function reachable(first, kind) {
 
 /** @param {any} value @param {string} kind @returns {any} */
 function decode(value, kind) {
-  if (kind.endsWith("[]")) return value.map((/** @type {any} */ item) => decode(item, kind.slice(0, -2)));
+  if (kind.endsWith("[]")) return Array.from(value, (item) => decode(item, kind.slice(0, -2)));
   if (kind === "long") return usesBigints ? BigInt(value) : Number(value);
   if (!(kind in LINKS)) return value;
   /** @type {any[]} */

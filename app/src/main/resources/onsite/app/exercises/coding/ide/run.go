@@ -106,6 +106,9 @@ func decode(value any, wanted reflect.Type) reflect.Value {
 	case reflect.Pointer:
 		return decodeNodes(value, wanted)
 	case reflect.Slice:
+		if characters, isText := value.(string); isText {
+			return reflect.ValueOf(characters).Convert(wanted)
+		}
 		items := reflect.MakeSlice(wanted, 0, len(value.([]any)))
 		for _, item := range value.([]any) {
 			items = reflect.Append(items, decode(item, wanted.Elem()))

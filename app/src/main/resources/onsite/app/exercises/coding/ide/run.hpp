@@ -101,6 +101,7 @@ template <class N> N* decodeNodes(const Json& value) {
 
 template <class T> T decode(const Json& value) {
     if constexpr (std::is_same_v<T, std::string>) return value.text;
+    else if constexpr (std::is_same_v<T, std::vector<char>>) return T(value.text.begin(), value.text.end());
     else if constexpr (std::is_same_v<T, bool>) return value.text == "true";
     else if constexpr (std::is_integral_v<T>) return std::stoll(value.text);
     else if constexpr (std::is_floating_point_v<T>) return std::stod(value.text);
