@@ -18,6 +18,7 @@
     <dependency><groupId>onsite</groupId><artifactId>objectdesign</artifactId><scope>test</scope></dependency>
     <dependency><groupId>onsite</groupId><artifactId>rubrics</artifactId></dependency>
     <dependency><groupId>onsite</groupId><artifactId>interviewer</artifactId></dependency>
+    <dependency><groupId>onsite</groupId><artifactId>localmodels</artifactId></dependency>
     <dependency><groupId>onsite</groupId><artifactId>simulation</artifactId></dependency>
   <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId></dependency>
   </dependencies>

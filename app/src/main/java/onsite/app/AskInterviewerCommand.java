@@ -3,37 +3,54 @@ package onsite.app;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
-import onsite.app.exercises.systemdesign.DesignMessageMatcher;
 import onsite.app.platform.command.CommandContext;
+import onsite.app.platform.context.Feature;
 import onsite.app.platform.roundformats.ClarifyingQuestions;
+import onsite.app.platform.roundformats.InterviewScript;
+import onsite.app.platform.roundformats.RoundFormat;
 import onsite.app.platform.terminal.BadInputException;
 import onsite.catalog.snapshot.LoadedContent;
 import onsite.coach.session.TimedEvent;
-import onsite.exercise.InterviewerNotes.Question;
-import onsite.exercise.Problem;
+import onsite.exercise.ExerciseId;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.Level;
 import onsite.exercise.text.HumanFormat;
-import onsite.localmodels.questions.KeywordMatcher;
-import onsite.localmodels.questions.KeywordMatcher.Match;
+import onsite.interviewer.Brief;
+import onsite.interviewer.CandidateMessage;
+import onsite.interviewer.Costs;
+import onsite.interviewer.InterviewPolicy;
+import onsite.interviewer.Line;
+import onsite.interviewer.Move;
+import onsite.interviewer.Narrator;
+import onsite.interviewer.Reply;
+import onsite.interviewer.Situation;
+import onsite.interviewer.Topic;
+import onsite.interviewer.Transcript;
+import onsite.interviewer.TurnLoop;
+import onsite.interviewer.Utterance;
+import onsite.interviewer.WorkCheck;
+import onsite.interviewer.WorkMessage;
+import onsite.interviewer.WorkPolicy;
 import onsite.localmodels.questions.QuestionMatcher;
 import onsite.systemdesign.DesignEvent;
 import onsite.systemdesign.DesignInterview;
 import onsite.systemdesign.DesignInterviewCatalog;
+import onsite.systemdesign.DesignPolicy;
 import onsite.systemdesign.DesignSession;
+import onsite.systemdesign.DrawingCheck;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "ask", description = "Shows what the interviewer says to clarifying questions.")
 final class AskInterviewerCommand implements Runnable {
     private static final String DESIGN = "design:";
+
+    private static final Duration LEFT = Duration.ofMinutes(45);
 
     private final CommandContext context;
 
@@ -49,6 +66,10 @@ final class AskInterviewerCommand implements Runnable {
         List<String> lines = read();
         LoadedContent content = context.loadContent();
         DesignInterviewCatalog designs = DesignInterviewCatalog.read(content.root());
+        InterviewScript script = Feature.formats(context.features())
+                .named("coding")
+                .flatMap(RoundFormat::script)
+                .orElseThrow();
         var questionMatcher = new QuestionMatcher(context.models());
         List<String> printed = new ArrayList<>();
         for (int i = 0; i < lines.size(); i++) {
@@ -64,12 +85,13 @@ final class AskInterviewerCommand implements Runnable {
             String typed = line[1].strip();
             Optional<Slug> slug =
                     Optional.of(name.replace(DESIGN, "")).filter(Slug::isSlug).map(Slug::new);
-            Optional<List<String>> reply = name.startsWith(DESIGN)
+            Optional<InterviewPolicy> policy = name.startsWith(DESIGN)
                     ? slug.map(it -> designs.interviews().get(it)).map(design -> ask(questionMatcher, design, typed))
-                    : slug.flatMap(content.catalog()::problem).map(problem -> ask(questionMatcher, problem, typed));
+                    : slug.flatMap(it -> script.brief(ExerciseId.problem(it), 1, content))
+                            .map(brief -> ask(questionMatcher, brief, typed));
             printed.add(name + "\t" + typed);
-            printed.addAll(reply.orElseThrow(
-                    () -> new BadInputException(where + " names no problem or design: " + name + ".")));
+            printed.add(policy.map(AskInterviewerCommand::reply)
+                    .orElseThrow(() -> new BadInputException(where + " names no problem or design: " + name + ".")));
         }
         if (!questionMatcher.hasEmbeddings()) {
             context.err().println("Matching by keywords only. For semantic matching, run ./onsite models fetch.");
@@ -85,47 +107,38 @@ final class AskInterviewerCommand implements Runnable {
         }
     }
 
-    private static List<String> ask(QuestionMatcher questionMatcher, Problem problem, String typed) {
-        Map<Integer, Question> questions = ClarifyingQuestions.of(problem);
-        Match meant = ClarifyingQuestions.meant(questionMatcher, typed, questions);
-        List<Question> found = meant.questions().stream()
-                .map(number -> Objects.requireNonNull(questions.get(number)))
-                .toList();
-        return meant.sure()
-                ? says(KeywordMatcher.answer(typed, meant.questions().getFirst(), found.getFirst()))
-                : offers(found.stream().map(each -> each.question() + " → " + each.answer()));
+    private static InterviewPolicy ask(QuestionMatcher questionMatcher, Brief brief, String typed) {
+        var now = new Situation(
+                brief,
+                new Transcript(List.of(Line.of(Narrator.opening(brief)))),
+                new Situation.Progress(false, false, Costs.NONE, false, true, false, false),
+                LEFT,
+                Narrator.onward(false),
+                Situation.Draft.of(new WorkCheck.Untouched()));
+        WorkMessage message = WorkMessage.of(CandidateMessage.of(typed).asQuestion(), now);
+        return WorkPolicy.hearing(now, ClarifyingQuestions.answers(questionMatcher, brief), message, false);
     }
 
-    private static List<String> ask(QuestionMatcher questionMatcher, DesignInterview design, String typed) {
-        DesignSession.Line reply = reply(questionMatcher, design, typed);
-        DesignEvent.Say message = DesignMessageMatcher.match(questionMatcher, typed, after(design, List.of()));
-        return !message.facts().isEmpty() || !message.reply().isEmpty()
-                ? says(reply.text())
-                : offers(reply.choices().stream()
-                        .map(each -> each + " → "
-                                + reply(questionMatcher, design, each).text()));
+    private static InterviewPolicy ask(QuestionMatcher questionMatcher, DesignInterview design, String typed) {
+        DesignSession now = beginning(design);
+        return new DesignPolicy(
+                now, LEFT, questionMatcher, () -> DrawingCheck.of(now), Utterance.of(typed, false), "ask");
     }
 
-    private static DesignSession.Line reply(QuestionMatcher questionMatcher, DesignInterview design, String typed) {
-        DesignEvent.Say message = DesignMessageMatcher.match(questionMatcher, typed, after(design, List.of()));
-        return after(design, List.of(message)).lines().getLast();
-    }
-
-    /// Replays these events in a senior-level interview.
-    static DesignSession after(DesignInterview design, List<DesignEvent> events) {
-        Stream<DesignEvent> all =
-                Stream.concat(Stream.of(DesignEvent.Begin.plain(Level.SENIOR, "", "")), events.stream());
+    /// A senior-level interview that has just begun.
+    static DesignSession beginning(DesignInterview design) {
         return new DesignSession(
-                design, all.map(event -> new TimedEvent<>(event, Instant.EPOCH)).toList());
+                design, List.of(new TimedEvent<>(DesignEvent.Begin.plain(Level.SENIOR, "", ""), Instant.EPOCH)));
     }
 
-    private static List<String> says(String answer) {
-        return List.of("  says    " + HumanFormat.oneLine(answer));
-    }
-
-    private static List<String> offers(Stream<String> choices) {
-        List<String> lines =
-                choices.map(each -> "  offers  " + HumanFormat.oneLine(each)).toList();
-        return lines.isEmpty() ? List.of("  has no answer") : lines;
+    private static String reply(InterviewPolicy policy) {
+        Reply reply = new TurnLoop(policy, TurnLoop.Model.NONE).reply().reply();
+        if (reply.move() == Move.ASK_ASSUMPTION) {
+            return "  has no answer";
+        }
+        String words = HumanFormat.oneLine(Line.of(reply, " ").words());
+        return reply.topic() instanceof Topic.Guess(String question)
+                ? "  offers  " + HumanFormat.oneLine(question) + " → " + words
+                : "  says    " + words;
     }
 }

@@ -199,7 +199,7 @@ record RouteTableFactory(
         Journal journal = store.journal(person);
         journal.readings().addMissingTallies();
         mocks.keepResults(person);
-        if (journal.hasUnscoredSessions()) {
+        if (journal.hasUnscoredSessions() || journal.hasDesignsWithoutLines()) {
             UserContext user = mocks.app().user(person);
             context.features().forEach(feature -> feature.keepScores(mocks.app(), user));
             drills.keepScores(user);

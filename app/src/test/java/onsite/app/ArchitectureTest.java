@@ -2,6 +2,7 @@ package onsite.app;
 
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -309,6 +310,29 @@ class ArchitectureTest {
             }
         }
         return uses;
+    }
+
+    /// An unfinished round has today's rules, so only scores and debriefs can need others.
+    @Test
+    void noTurnAndNoTemplateAsksForTheVersionOfItsRules() throws IOException {
+        noClasses()
+                .that(
+                        resideInAPackage("onsite.interviewer..")
+                                .or(
+                                        nameMatching(
+                                                ".*\\.(\\w*(Turn|Routes|Actions)|Design(Policy|Replies|Message|Hints)|EstimateListener|Situations|RoundNarration|MessageLines)")))
+                .should()
+                .dependOnClassesThat()
+                .haveSimpleNameEndingWith("RuleVersion")
+                .check(ALL);
+        try (Stream<Path> files = Files.walk(APP)) {
+            for (Path file :
+                    files.filter(each -> each.toString().endsWith(".jte")).toList()) {
+                assertThat(file)
+                        .content()
+                        .doesNotContainPattern("RuleVersion|beganUnder|(plan\\(\\)|item\\(?\\)?)\\.rules\\(\\)");
+            }
+        }
     }
 
     @Test

@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import onsite.app.exercises.systemdesign.DesignMessageMatcher;
 import onsite.app.platform.roundformats.ClarifyingQuestions;
 import onsite.catalog.ProblemCatalog;
 import onsite.catalog.snapshot.LoadedContent;
@@ -20,6 +19,7 @@ import onsite.exercise.Slug;
 import onsite.localmodels.questions.KeywordMatcher;
 import onsite.localmodels.questions.StatementSentenceAnswers;
 import onsite.systemdesign.DesignInterviewCatalog;
+import onsite.systemdesign.DesignMessageMatcher;
 import onsite.systemdesign.HiddenRequirement;
 
 /// A question in somebody's own words, and what answers it.
@@ -63,7 +63,7 @@ record Asked(String exercise, String words, Map<Integer, Question> questions, Se
             return catalog.problem(slug).map(it -> of(line, ClarifyingQuestions.of(it), List.of()));
         }
         return Optional.ofNullable(designs.interviews().get(slug))
-                .map(design -> AskInterviewerCommand.after(design, List.of()))
+                .map(design -> AskInterviewerCommand.beginning(design))
                 .map(now -> of(
                         line,
                         DesignMessageMatcher.questions(now, true),

@@ -28,7 +28,6 @@ import onsite.app.TestContext;
 import onsite.app.TestModels;
 import onsite.app.interview.reading.ScriptedReader;
 import onsite.app.platform.modelclient.ChatServer;
-import onsite.app.platform.store.JournalEntryKind;
 import onsite.app.platform.store.Store;
 import onsite.app.platform.store.Transcript;
 import onsite.localmodels.speech.SpeechTranscript;
@@ -155,7 +154,7 @@ class OwnModelTest {
         assertThat(say(round, "/ask", APPROACH))
                 .contains(MARK, "Try a &lt;b&gt;map&lt;/b&gt;, [see](http://example.com).");
         decide("{'say':'Use a map.'}");
-        assertThat(say(round, "/ask", "Say that again?"))
+        assertThat(say(round, "/ask", "Which structure would you pick?"))
                 .contains("tiny didn't follow its instructions.")
                 .doesNotContain("Use a map.", "href=\"http://example.com");
 
@@ -306,21 +305,6 @@ class OwnModelTest {
                 .contains("no particular order")
                 .doesNotContain("The interview goes on");
         assertThat(chat.requests()).hasSize(2);
-    }
-
-    @Test
-    void storedRemarksStillShow() throws Exception {
-        String round = explained();
-        try (Store store = Store.open(home.resolve("onsite.db"))) {
-            var remark =
-                    new JournalEntryKind.Fields(Map.of("turn", "1", "model", "tiny", "text", "Which work repeats?"));
-            store.journal()
-                    .entries(JournalEntryKind.REMARK)
-                    .append(round.replace("/interview/session/", "round/") + "/0", remark, Instant.now());
-        }
-
-        assertThat(page(post(round + "/remark", Map.of())))
-                .containsSubsequence("Can you do better", MARK, "Which work repeats?");
     }
 
     @Tag("long")

@@ -57,13 +57,13 @@ public record Agenda(
     }
 
     /// Asks about the first of these criteria that hasn't come up.
-    Optional<Reply> nextProbe(Move move, List<String> criteria, Dialogue dialogue) {
+    Optional<Reply> nextProbe(Move move, List<String> criteria, Transcript transcript) {
         return criteria.stream()
-                .filter(id -> !dialogue.has(move, id))
+                .filter(id -> !transcript.has(move, Topic.Criterion.of(id)))
                 .findFirst()
                 .map(id -> Reply.about(
                         move,
-                        id,
+                        Topic.Criterion.of(id),
                         answerType.rubric().criterion(id).orElseThrow().probe()));
     }
 }

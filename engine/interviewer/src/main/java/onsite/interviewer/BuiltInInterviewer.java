@@ -4,18 +4,20 @@ import java.util.List;
 import java.util.Optional;
 import onsite.rubrics.Turn;
 
-/// Replies to a message by rule, without a language model.
-public final class BuiltInInterviewer {
+/// Replies by rule to a message about a piece of work.
+final class BuiltInInterviewer {
     private final Situation now;
-    private final Dialogue dialogue;
+    private final Transcript transcript;
     private final FactAnswers facts;
     private final CandidateMessage message;
     private final PlanDiscussion plan;
     private final WorkDiscussion work;
+    private final HintOffers hints;
 
-    public BuiltInInterviewer(Situation now, FactAnswers facts, CandidateMessage message) {
+    BuiltInInterviewer(Situation now, FactAnswers facts, CandidateMessage message, HintOffers hints) {
+        this.hints = hints;
         this.now = now;
-        this.dialogue = now.dialogue();
+        this.transcript = now.transcript();
         this.facts = facts;
         this.message = message;
         this.plan = new PlanDiscussion(now, message);
@@ -23,8 +25,8 @@ public final class BuiltInInterviewer {
     }
 
     /// Whether a message describes a plan, by its wording or because the interviewer has just asked for one.
-    public static boolean isPlan(CandidateMessage message, Dialogue dialogue) {
-        Move pending = dialogue.pending().move();
+    static boolean isPlan(CandidateMessage message, Transcript transcript) {
+        Move pending = transcript.pending().move();
         boolean asked = pending == Move.ASK_APPROACH || pending == Move.REVIEW;
         boolean concludes = message.act() == DialogueAct.READY
                 || message.act() == DialogueAct.CHECK_IN
@@ -35,63 +37,55 @@ public final class BuiltInInterviewer {
                 && (message.act() == DialogueAct.READY || message.act() == DialogueAct.CHECK_IN);
         return message.describesPlan()
                 || outlines
-                || (message.explains() && (asked || concludes || (message.isLong() && !dialogue.has(Move.GO_AHEAD))));
+                || (message.explains() && (asked || concludes || (message.isLong() && !transcript.has(Move.GO_AHEAD))));
     }
 
     /// Whether the reply may depend on what the judge finds in the current draft.
-    public static boolean isAboutWork(CandidateMessage message, Dialogue dialogue) {
+    static boolean isAboutWork(CandidateMessage message, Transcript transcript) {
         return switch (message.act()) {
             case DONE, CHECK_WORK, CHECK_IN, STUCK, ASK_HINT, QUESTION -> true;
-            default -> dialogue.pending().move() == Move.OFFER_CHECK || reportsRepair(message, dialogue);
+            default -> transcript.pending().move() == Move.OFFER_CHECK || reportsRepair(message, transcript);
         };
     }
 
-    private static boolean reportsRepair(CandidateMessage message, Dialogue dialogue) {
-        return dialogue.has(Move.CHALLENGE) && message.has("repair");
+    private static boolean reportsRepair(CandidateMessage message, Transcript transcript) {
+        return transcript.has(Move.CHALLENGE) && message.has("repair");
     }
 
     /// Follows the decision of an app that picks facts, but has no words of its own.
-    public Reply reply(Turn turn) {
+    Optional<Reply> follow(Turn turn) {
         if (!turn.isQuestion() || message.act() == DialogueAct.DONE) {
-            return reply();
+            return Optional.empty();
         }
-        List<Integer> picked = turn.facts().stream().map(Integer::valueOf).toList();
+        Reply reply = Reply.of(Move.ANSWER, "");
         if (turn.hint()) {
-            return offerHint().withFacts(picked);
+            reply = hints.offer();
+        } else if (turn.unknown()) {
+            reply = Reply.of(Move.ASK_ASSUMPTION, turn.facts().isEmpty() ? Turn.UNSPECIFIED : Turn.REST_UNSPECIFIED);
         }
-        if (turn.unknown()) {
-            return Reply.of(Move.ASK_ASSUMPTION, picked.isEmpty() ? Turn.UNSPECIFIED : Turn.REST_UNSPECIFIED)
-                    .withFacts(picked);
-        }
-        return Reply.of(Move.ANSWER, "").withFacts(picked);
+        return Optional.of(reply.withFacts(turn.facts()));
     }
 
-    public Reply reply() {
-        if (now.pending() == Move.CLOSE && now.progress().solved()) {
-            return Reply.of(Move.ANSWER, SmallTalk.afterClosing(message, dialogue, now.left()));
-        }
+    /// Someone who is stuck on a question about finished work gets the next question, and no hint.
+    Optional<Reply> passOver() {
+        return message.act() == DialogueAct.STUCK && isReviewing()
+                ? Optional.of(work.next().after("That's okay."))
+                : Optional.empty();
+    }
+
+    /// For a message that is neither small talk nor about hints.
+    Reply reply() {
         boolean mayRethink = !now.progress().started()
                 && (message.act() == DialogueAct.STATEMENT || message.act() == DialogueAct.QUESTION);
         if (mayRethink && message.retracts() && facts.askedFor(message).isEmpty()) {
             return Reply.of(
-                    Move.ASK_APPROACH, dialogue.vary("So what would you do instead?", "What would you change?"));
+                    Move.ASK_APPROACH, transcript.vary("So what would you do instead?", "What would you change?"));
         }
         return switch (message.act()) {
-            case GREETING,
-                    ASK_TIME_LEFT,
-                    ASK_MOMENT,
-                    ASK_REPEAT,
-                    ASK_SCORE,
-                    MAY_PROCEED,
-                    MAY_LOOK_UP,
-                    MAY_PICK_LANGUAGE ->
+            case MAY_PICK_LANGUAGE ->
                 Reply.of(
                         Move.ANSWER,
-                        SmallTalk.reply(message.act(), dialogue, now.left()).orElseThrow());
-            case ASK_HINT -> hint();
-            case DECLINE_HINT -> declined();
-            case ASK_SOLUTION -> offerHint().after("I'd like you to get there yourself.");
-            case STUCK -> isReviewing() ? work.next().after("That's okay.") : offerHint();
+                        "If the editor offers that language, go ahead. If not, we'll have to stay with this one.");
             case GIVE_UP -> giveUp();
             case ASK_MEANING -> rephrase();
             case DONE, CHECK_WORK -> done();
@@ -104,7 +98,7 @@ public final class BuiltInInterviewer {
             case YES, NO -> shortAnswer();
             case ACKNOWLEDGE -> Reply.SILENCE;
             case QUESTION -> question();
-            case STATEMENT -> statement().withFacts(facts.askedFor(message));
+            default -> statement().withFacts(facts.askedFor(message));
         };
     }
 
@@ -119,23 +113,6 @@ public final class BuiltInInterviewer {
         return asked.isEmpty() ? facts.restate() : Reply.of(Move.ANSWER, "").withFacts(asked);
     }
 
-    private Reply hint() {
-        return now.progress().hasHintsLeft() && !now.progress().solved() ? Reply.of(Move.HINT, "") : offerHint();
-    }
-
-    private Reply offerHint() {
-        if (!now.progress().hasHintsLeft() || now.progress().solved()) {
-            return Reply.of(
-                    Move.ANSWER,
-                    "I don't have a hint for that. Take the smallest example, and talk me through it by hand.");
-        }
-        return Reply.of(Move.OFFER_HINT, dialogue.vary("Would you like a hint?", "Do you want a hint?"));
-    }
-
-    private static Reply declined() {
-        return Reply.of(Move.ACKNOWLEDGE, "Okay, keep at it.");
-    }
-
     private Reply giveUp() {
         if (now.progress().solved() || !now.progress().hasHintsLeft() || now.pending() == Move.OFFER_HINT) {
             return Reply.of(Move.CLOSE, now.onward()).after("Okay.");
@@ -144,7 +121,7 @@ public final class BuiltInInterviewer {
     }
 
     private Reply rephrase() {
-        String words = switch (dialogue.latest().move()) {
+        String words = switch (transcript.latest().move()) {
             case ASK_APPROACH -> "Just the outline: what would you do first, and what comes after that?";
             case ASK_COMPLEXITY, ASK_FINAL_COMPLEXITY ->
                 "I mean in big O: how does the work grow with the input, in the worst case?";
@@ -160,10 +137,13 @@ public final class BuiltInInterviewer {
                 "Sorry, I may have misunderstood you. Tell me where you are, and we'll go from there.";
             case REVIEW ->
                 "No need to write anything, just talk me through it. "
-                        + Wordings.sentences(dialogue.latest().words()).getLast();
+                        + Wordings.sentences(transcript.latest().words()).getLast();
             default -> "";
         };
-        return words.isEmpty() ? question() : Reply.of(Move.ANSWER, words);
+        // A model's words stay its own.
+        String author =
+                transcript.latest().move() == Move.REVIEW ? transcript.latest().model() : "";
+        return words.isEmpty() ? question() : Reply.of(Move.ANSWER, words).by(author);
     }
 
     /// The facts are about the original exercise.
@@ -185,7 +165,7 @@ public final class BuiltInInterviewer {
                     ? work.next().after("No need to code it.")
                     : Reply.of(Move.ANSWER, "No need to code it. Just talk me through it.");
         }
-        return now.isPlanning() ? plan.next() : Reply.of(Move.GO_AHEAD, dialogue.vary("Go ahead.", "Go for it."));
+        return now.isPlanning() ? plan.next() : Reply.of(Move.GO_AHEAD, transcript.vary("Go ahead.", "Go for it."));
     }
 
     private Reply checkIn() {
@@ -200,9 +180,9 @@ public final class BuiltInInterviewer {
                     Move.GO_AHEAD, "Let's see it written out. Tell me when you're done, and I'll go through it.");
         }
         // Unfinished code always fails, and a nudge costs, so the interviewer asks first.
-        boolean seemsFinished = dialogue.has(Move.CHALLENGE)
+        boolean seemsFinished = transcript.has(Move.CHALLENGE)
                 || now.pending() == Move.OFFER_CHECK
-                || now.work().get() instanceof WorkCheck.Passes;
+                || now.work() instanceof WorkCheck.Passes;
         return seemsFinished
                 ? work.review()
                 : Reply.of(Move.OFFER_CHECK, "I can go through it with you. Is it finished?");
@@ -222,12 +202,11 @@ public final class BuiltInInterviewer {
 
     private Reply shortAnswer() {
         boolean yes = message.act() == DialogueAct.YES;
-        return switch (dialogue.latest().move()) {
-            case OFFER_HINT -> yes ? hint() : declined();
-            case OFFER_CHECK -> yes ? work.review() : declined();
+        return switch (transcript.latest().move()) {
+            case OFFER_CHECK -> yes ? work.review() : HintOffers.declined();
             case ANSWER -> yes ? Reply.SILENCE : Reply.of(Move.ASK_ASSUMPTION, "Sorry, could you rephrase that?");
             case ASK_FOR_BETTER -> yes ? Reply.of(Move.ANSWER, "Tell me how.") : plan.next();
-            case ASK_APPROACH, CHALLENGE -> yes ? Reply.SILENCE : offerHint();
+            case ASK_APPROACH, CHALLENGE -> yes ? Reply.SILENCE : hints.offer();
             default -> yes ? Reply.SILENCE : statement();
         };
     }
@@ -246,13 +225,13 @@ public final class BuiltInInterviewer {
         // A guessed fact would drop the question about the bug.
         if (now.pending() == Move.CHALLENGE
                 && facts.askedFor(message).isEmpty()
-                && now.work().get() instanceof WorkCheck.Fails fails
-                && dialogue.timesSaid(fails.question()) > 0) {
+                && now.work() instanceof WorkCheck.Fails fails
+                && transcript.has(fails.topic())) {
             return work.challenge(fails);
         }
         Optional<Reply> answer = facts.answer(message);
         boolean aboutOwnWork =
-                (message.text().endsWith("right?") && !message.isShort()) || reportsRepair(message, dialogue);
+                (message.text().endsWith("right?") && !message.isShort()) || reportsRepair(message, transcript);
         if (answer.isEmpty() && now.pending() == Move.ASK_TO_SUBMIT) {
             return Reply.of(Move.ANSWER, "That's your call. Submit it when you're ready.");
         }
@@ -261,7 +240,7 @@ public final class BuiltInInterviewer {
         }
         return answer.orElseGet(() -> Reply.of(
                 Move.ASK_ASSUMPTION,
-                dialogue.vary(
+                transcript.vary(
                         "See what the problem says. If it doesn't say, what would you assume?",
                         "If the statement doesn't settle that, tell me what you'd assume.")));
     }
@@ -273,13 +252,13 @@ public final class BuiltInInterviewer {
 
         return switch (now.pending()) {
             case ASK_FINAL_COMPLEXITY -> work.checkComplexity(message);
-            case REVIEW -> work.next().after(dialogue.vary("Okay.", "Thanks.", "All right."));
+            case REVIEW -> work.next().after(transcript.vary("Okay.", "Thanks.", "All right."));
             case FOLLOW_UP ->
                 work.next()
-                        .after(dialogue.vary(
+                        .after(transcript.vary(
                                 "We'll compare notes on that afterward.", "We'll come back to that in the debrief."));
-            case OFFER_CHECK -> message.has("consent") ? work.review() : declined();
-            case OFFER_HINT -> message.has("consent") && message.has("eager") ? hint() : remark();
+            case OFFER_CHECK -> message.has("consent") ? work.review() : HintOffers.declined();
+            case OFFER_HINT -> message.has("consent") && message.has("eager") ? hints.give() : remark();
             case ASK_APPROACH, ASK_COMPLEXITY, ASK_FOR_BETTER, PROBE -> plan.next();
             case CHALLENGE -> diagnosis();
             default -> remark();
@@ -290,7 +269,7 @@ public final class BuiltInInterviewer {
         if (!message.has("denial")) {
             return Reply.of(
                     Move.GO_AHEAD,
-                    dialogue.vary(
+                    transcript.vary(
                             "Okay. Make your change, and tell me when you want me to look again.",
                             "Try it, and let's see."));
         }
@@ -299,12 +278,12 @@ public final class BuiltInInterviewer {
 
     private Reply remark() {
         if (now.progress().solved()) {
-            return dialogue.has(Move.CLOSE) ? Reply.SILENCE : work.next();
+            return transcript.has(Move.CLOSE) ? Reply.SILENCE : work.next();
         }
-        if (reportsRepair(message, dialogue)) {
+        if (reportsRepair(message, transcript)) {
             return work.review();
         }
-        if (now.isPlanning() && (isPlan(message, dialogue) || message.text().isBlank())) {
+        if (now.isPlanning() && (isPlan(message, transcript) || message.text().isBlank())) {
             return plan.next();
         }
         if (now.pending() == Move.ASK_ASSUMPTION

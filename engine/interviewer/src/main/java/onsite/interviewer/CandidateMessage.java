@@ -39,6 +39,11 @@ public record CandidateMessage(String text, DialogueAct act, boolean describesPl
         return new CandidateMessage(text, known, describesPlan && known != DialogueAct.QUESTION, claim);
     }
 
+    /// The same words, from a sender who says that they ask something.
+    public CandidateMessage asQuestion() {
+        return act == DialogueAct.STATEMENT ? as(DialogueAct.QUESTION) : this;
+    }
+
     private static DialogueAct classify(String text) {
         List<String> sentences = Wordings.sentences(text);
         List<String> closing = sentences.subList(Math.max(0, sentences.size() - CLOSING_SENTENCES), sentences.size());

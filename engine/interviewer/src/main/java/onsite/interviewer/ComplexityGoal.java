@@ -177,10 +177,11 @@ public record ComplexityGoal(
         return revealsMethod() ? "" : HumanFormat.aboutN(sizeMeans);
     }
 
-    String askToRestate() {
-        return revealsMethod()
+    Reply askToRestate(Move move) {
+        String words = revealsMethod()
                 ? "Can you put that in big O, with a variable for each input that matters?"
                 : "What's that in big O, in terms of n alone, in the worst case?" + aboutN();
+        return Reply.about(move, Topic.Complexity.of(Topic.Doubt.UNREADABLE), words);
     }
 
     /// Positive if the claim is slower than expected, and negative if it's faster.

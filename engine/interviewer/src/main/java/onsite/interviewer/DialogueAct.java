@@ -35,6 +35,8 @@ public enum DialogueAct implements KebabCaseEnum {
     MAY_USE_LIBRARY,
     MAY_LOOK_UP,
     MAY_PICK_LANGUAGE,
+    /// "Can I use an example from school?"
+    MAY_PICK_EXAMPLE,
     /// Asks to work in a certain way, such as with a helper function or an example.
     MAY_PROCEED,
     /// "Should I use a heap?"

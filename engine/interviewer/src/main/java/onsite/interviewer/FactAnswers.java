@@ -5,13 +5,15 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import onsite.exercise.InterviewerNotes;
 
 /// Answers questions about the requirements from the brief, and from nothing else.
 ///
 /// @param finder matches one sentence to a fact
-public record FactAnswers(Brief brief, Function<String, Optional<Found>> finder) {
+/// @param quotes tells which facts only quote the statement
+public record FactAnswers(Brief brief, Function<String, Optional<Found>> finder, Predicate<Integer> quotes) {
     private static final int FACTS_MAX = 3;
 
     /// @param sure false for a guess
@@ -33,7 +35,7 @@ public record FactAnswers(Brief brief, Function<String, Optional<Found>> finder)
     }
 
     /// The facts that a message certainly asks for.
-    public List<Integer> askedFor(CandidateMessage message) {
+    List<Integer> askedFor(CandidateMessage message) {
         return find(message).stream()
                 .filter(Found::sure)
                 .map(Found::number)
@@ -49,17 +51,17 @@ public record FactAnswers(Brief brief, Function<String, Optional<Found>> finder)
         }
         List<Integer> sure = askedFor(message);
         String rest = found.size() < message.inquiries().size() ? "Does that answer it?" : "";
-        String words = found.stream()
+        Reply reply = found.stream()
                 .filter(each -> !sure.contains(each.number()))
                 .findFirst()
                 .map(this::guess)
-                .orElse(rest);
-        return Optional.of(Reply.of(Move.ANSWER, words).withFacts(sure));
+                .orElse(Reply.of(Move.ANSWER, rest));
+        return Optional.of(reply.withFacts(sure));
     }
 
-    private String guess(Found found) {
+    private Reply guess(Found found) {
         InterviewerNotes.Question fact = Objects.requireNonNull(brief.facts().get(found.number()));
-        return guess(fact.question(), fact.answer());
+        return Reply.about(Move.ANSWER, new Topic.Guess(fact.question()), guess(fact.question(), fact.answer()));
     }
 
     /// A guess that isn't a full sentence names its question, so that it can't mislead.

@@ -1,35 +1,39 @@
 package onsite.interviewer;
 
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import onsite.coach.mock.BigO;
 import onsite.exercise.ComplexityClass;
-import onsite.rubrics.Exchange;
 import onsite.rubrics.Rubric;
 import onsite.rubrics.Turn;
 import onsite.rubrics.TurnRequest;
 
 /// Briefs a language model, and turns its words into a reply.
-public record ModelInterviewer(Situation now) {
+record ModelInterviewer(Situation now) {
     private static final String COMPLEXITY = "final-complexity";
     private static final String FOLLOW_UP = "follow-up";
     private static final String GO_AHEAD = "go-ahead";
     private static final String CLOSE = "close";
 
     /// @param facts the numbers of those that the model may pick
-    /// @param code the candidate's draft; may be empty
-    public TurnRequest request(Predicate<Integer> facts, String code, List<Exchange> conversation) {
+    /// @param message the candidate's new one; may be empty
+    TurnRequest request(Predicate<Integer> facts, String message) {
         var prepared = new LinkedHashMap<String, String>();
         now.brief().facts().forEach((number, fact) -> {
             if (facts.test(number)) {
                 prepared.put(number.toString(), fact.question() + " " + fact.answer());
             }
         });
-        return new TurnRequest(now.brief().statement(), prepared, topics(), notes(), code, conversation);
+        return new TurnRequest(
+                now.brief().statement(),
+                prepared,
+                topics(),
+                notes(),
+                now.draft().text().get(),
+                now.transcript().exchanges(message));
     }
 
     private SequencedMap<String, String> topics() {
@@ -87,7 +91,7 @@ public record ModelInterviewer(Situation now) {
     }
 
     private String finding() {
-        return switch (now.work().get()) {
+        return switch (now.work()) {
             case WorkCheck.Untouched _ -> "They haven't written anything yet.";
             case WorkCheck.Running _, WorkCheck.Unknown _ -> "The current work hasn't been checked.";
             case WorkCheck.Fails fails -> "The current work, which may be unfinished, fails. " + fails.finding();
@@ -110,7 +114,7 @@ public record ModelInterviewer(Situation now) {
 
     /// Empty if the built-in interviewer has to reply instead: the model said nothing of its own, or it let work pass
     /// that the judge hasn't.
-    public Optional<Reply> reply(Turn turn, CandidateMessage message) {
+    Optional<Reply> reply(Turn turn, CandidateMessage message) {
         if (turn.speech().isEmpty()) {
             return Optional.empty();
         }
@@ -118,12 +122,14 @@ public record ModelInterviewer(Situation now) {
         if (message.act() == DialogueAct.DONE && speech.help() == 0 && hasNews()) {
             return Optional.empty();
         }
-        List<Integer> facts = turn.facts().stream().map(Integer::valueOf).toList();
-        return Optional.of(new Reply(move(speech), speech.topic(), facts, speech.words(), speech.help()));
+        Topic topic = speech.topic().isEmpty() ? Topic.NONE : Topic.Criterion.of(speech.topic());
+        return Optional.of(Reply.about(move(speech), topic, speech.words())
+                .withFacts(turn.facts())
+                .withHelp(speech.help()));
     }
 
     private boolean hasNews() {
-        WorkCheck check = now.work().get();
+        WorkCheck check = now.work();
         return check instanceof WorkCheck.Fails || check instanceof WorkCheck.Running;
     }
 

@@ -8,13 +8,13 @@ record PlanDiscussion(Situation now, CandidateMessage message) {
     private static final int COMPLEXITY_QUESTIONS_MAX = 2;
 
     Reply next() {
-        Dialogue dialogue = now.dialogue();
+        Transcript transcript = now.transcript();
         Agenda agenda = now.brief().agenda();
         if (!now.progress().planned()) {
             return Reply.of(Move.ASK_APPROACH, agenda.askApproach())
-                    .after(dialogue.vary("Tell me your plan first.", "I haven't heard a plan yet."));
+                    .after(transcript.vary("Tell me your plan first.", "I haven't heard a plan yet."));
         }
-        Optional<Reply> question = complexity().or(() -> agenda.nextProbe(Move.PROBE, agenda.before(), dialogue));
+        Optional<Reply> question = complexity().or(() -> agenda.nextProbe(Move.PROBE, agenda.before(), transcript));
         if (question.isPresent()) {
             return question.get().after(opening());
         }
@@ -23,15 +23,15 @@ record PlanDiscussion(Situation now, CandidateMessage message) {
                     .after("Let's start with that, and come back to the speed.");
         }
         // The answer to the probe may have been a counterexample, which the rules can't read.
-        String doubts = dialogue.has(Move.PROBE) ? " Or, if you have doubts, tell me what you'd change." : "";
+        String doubts = transcript.has(Move.PROBE) ? " Or, if you have doubts, tell me what you'd change." : "";
         return Reply.of(Move.GO_AHEAD, agenda.goAhead() + doubts).after("We'll see whether that holds up.");
     }
 
     private String opening() {
         return switch (message.act()) {
-            case READY -> now.dialogue().vary("One question before you do.", "One more thing first.");
-            case CHECK_IN -> now.dialogue().vary("Let's check.", "Let's find out.");
-            default -> now.dialogue().vary("Okay.", "I see.", "All right.");
+            case READY -> now.transcript().vary("One question before you do.", "One more thing first.");
+            case CHECK_IN -> now.transcript().vary("Let's check.", "Let's find out.");
+            default -> now.transcript().vary("Okay.", "I see.", "All right.");
         };
     }
 
@@ -57,14 +57,15 @@ record PlanDiscussion(Situation now, CandidateMessage message) {
         if (now.progress().time().isPresent()) {
             return doubt();
         }
-        if (now.dialogue().count(Move.ASK_COMPLEXITY) >= COMPLEXITY_QUESTIONS_MAX
-                || now.dialogue().timesSaid(goal.askToRestate()) > 0) {
+        if (now.transcript().count(Move.ASK_COMPLEXITY) >= COMPLEXITY_QUESTIONS_MAX
+                || now.transcript().has(Topic.Complexity.of(Topic.Doubt.UNREADABLE))) {
             return Optional.empty();
         }
         boolean tried = !message.claim().time().isEmpty() || now.pending() == Move.ASK_COMPLEXITY;
-        return Optional.of(Reply.of(
-                Move.ASK_COMPLEXITY,
-                tried ? goal.askToRestate() : "What's the time complexity of that?" + goal.aboutN()));
+        return Optional.of(
+                tried
+                        ? goal.askToRestate(Move.ASK_COMPLEXITY)
+                        : Reply.of(Move.ASK_COMPLEXITY, "What's the time complexity of that?" + goal.aboutN()));
     }
 
     /// Questions a time that isn't the expected one, once.
@@ -74,7 +75,7 @@ record PlanDiscussion(Situation now, CandidateMessage message) {
         }
         ComplexityGoal goal = now.brief().complexity().get();
         StatedCost stated = now.progress().time().get();
-        String topic = stated.growth().notation();
+        var topic = new Topic.Complexity(Topic.Doubt.TIME, stated.growth().notation());
         String slow = stated.isPlain() ? goal.time().words(goal.time().read(stated.growth())) : stated.quoted();
         Reply doubt = goal.compare(stated) < 0
                 ? Reply.about(
@@ -82,7 +83,7 @@ record PlanDiscussion(Situation now, CandidateMessage message) {
                         topic,
                         "Are you sure that's " + stated.quoted() + "? Count the steps again." + goal.aboutN())
                 : Reply.about(Move.ASK_FOR_BETTER, topic, "Can you do better than " + slow + "?");
-        return goal.compare(stated) == 0 || now.dialogue().has(doubt.move(), doubt.topic())
+        return goal.compare(stated) == 0 || now.transcript().has(doubt.move(), doubt.topic())
                 ? Optional.empty()
                 : Optional.of(doubt);
     }

@@ -4,11 +4,12 @@ import java.util.List;
 
 /// The interviewer's next line.
 ///
-/// @param topic tells lines with the same move apart, such as a criterion's id; may be empty
-/// @param facts the numbers of the facts that come before `words`
-/// @param words may be empty. Markdown, unless a model wrote them
+/// @param facts the ids of the facts that it gives
+/// @param answer those facts in words, which come first; may be empty
+/// @param words may be empty
 /// @param help how much the words give away: 0, [#NUDGE] or [#FIX]
-public record Reply(Move move, String topic, List<Integer> facts, String words, int help) {
+/// @param model that wrote the words, which are then plain text; empty for the built-in interviewer
+public record Reply(Move move, Topic topic, List<String> facts, String answer, String words, int help, String model) {
     /// An input to try, or a place to look.
     public static final int NUDGE = 1;
 
@@ -22,23 +23,41 @@ public record Reply(Move move, String topic, List<Integer> facts, String words, 
     }
 
     public static Reply of(Move move, String words) {
-        return about(move, "", words);
+        return about(move, Topic.NONE, words);
     }
 
-    public static Reply about(Move move, String topic, String words) {
-        return new Reply(move, topic, List.of(), words, 0);
+    public static Reply about(Move move, Topic topic, String words) {
+        return new Reply(move, topic, List.of(), "", words, 0, "");
+    }
+
+    /// Says a line again. A model's words stay its own.
+    public static Reply repeating(Line line) {
+        return of(Move.ANSWER, line.words()).by(line.model());
     }
 
     /// The same reply, with a sentence in front.
     public Reply after(String sentence) {
-        return new Reply(move, topic, facts, (sentence + " " + words).strip(), help);
+        return new Reply(move, topic, facts, answer, (sentence + " " + words).strip(), help, model);
     }
 
-    public Reply withFacts(List<Integer> numbers) {
-        return new Reply(move, topic, numbers, words, help);
+    public Reply withFacts(List<?> ids) {
+        return new Reply(move, topic, ids.stream().map(String::valueOf).toList(), answer, words, help, model);
     }
 
-    Reply withHelp(int level) {
-        return new Reply(move, topic, facts, words, level);
+    public Reply withAnswer(String text) {
+        return new Reply(move, topic, facts, text, words, help, model);
+    }
+
+    public Reply withHelp(int level) {
+        return new Reply(move, topic, facts, answer, words, level, model);
+    }
+
+    public Reply by(String author) {
+        return new Reply(move, topic, facts, answer, words, help, author);
+    }
+
+    /// The ids of the facts, in a round that numbers them.
+    public List<Integer> factNumbers() {
+        return facts.stream().map(Integer::valueOf).toList();
     }
 }

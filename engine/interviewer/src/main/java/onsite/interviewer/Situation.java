@@ -2,37 +2,76 @@ package onsite.interviewer;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import onsite.coach.mock.StatedCost;
 
-/// Everything that the interviewer's next line depends on, except for the candidate's message.
+/// Everything that the interviewer's next line about a piece of work depends on, except for the candidate's message.
 ///
 /// @param left on the round's clock; negative in overtime
 /// @param onward the sentence that leads on from this exercise
-/// @param work checks the current draft, which may take a few seconds
 public record Situation(
-        Brief brief, Dialogue dialogue, Progress progress, Duration left, String onward, Supplier<WorkCheck> work) {
+        Brief brief, Transcript transcript, Progress progress, Duration left, String onward, Draft draft) {
     /// How far the candidate has come in the current stage.
     ///
+    /// @param explained whether one of their messages counts as the approach
     /// @param planned whether they've described a plan
-    /// @param time the latest complexity that they've stated, including in the new message
-    /// @param space likewise
+    /// @param stated their latest complexity
     /// @param started whether they've changed the starter code
     /// @param solved whether a submission has passed the last stage
     public record Progress(
+            boolean explained,
             boolean planned,
-            Optional<StatedCost> time,
-            Optional<StatedCost> space,
+            Costs stated,
             boolean started,
             boolean isLastStage,
             boolean solved,
-            boolean hasHintsLeft) {}
+            boolean hasHintsLeft) {
+        Optional<StatedCost> time() {
+            return stated.statedTime();
+        }
+
+        Optional<StatedCost> space() {
+            return stated.statedSpace();
+        }
+
+        /// Includes what a new message says.
+        Progress with(boolean plan, Costs claimed) {
+            return new Progress(
+                    explained, planned || plan, stated.updatedBy(claimed), started, isLastStage, solved, hasHintsLeft);
+        }
+    }
+
+    /// The candidate's current work.
+    ///
+    /// @param text for a model; may be empty
+    /// @param known what the judge has already found in it
+    /// @param checked the same, after waiting a few seconds for the judge
+    public record Draft(Supplier<String> text, Supplier<WorkCheck> known, Supplier<WorkCheck> checked) {
+        public static Draft of(WorkCheck check) {
+            return new Draft(() -> "", () -> check, () -> check);
+        }
+    }
+
+    /// The situation during a turn, which asks the judge at most once.
+    ///
+    /// @param mayWait whether the reply is worth waiting for the judge
+    Situation during(Progress heard, boolean mayWait) {
+        Supplier<WorkCheck> check = mayWait ? draft.checked() : draft.known();
+        var result = new AtomicReference<WorkCheck>();
+        Supplier<WorkCheck> once = () -> result.updateAndGet(found -> found == null ? check.get() : found);
+        return new Situation(brief, transcript, heard, left, onward, new Draft(draft.text(), once, once));
+    }
+
+    WorkCheck work() {
+        return draft.known().get();
+    }
 
     boolean isPlanning() {
-        return !progress.solved() && !dialogue.has(Move.GO_AHEAD) && !(progress.started() && progress.planned());
+        return !progress.solved() && !transcript.has(Move.GO_AHEAD) && !(progress.started() && progress.planned());
     }
 
     Move pending() {
-        return dialogue.pending().move();
+        return transcript.pending().move();
     }
 }

@@ -20,5 +20,9 @@ public sealed interface WorkCheck {
     /// @param question leads the candidate to the failure without naming its cause, in Markdown
     /// @param finding the failure itself, for a model
     /// @param isHelp false if the candidate could see it for free, as with a compile error
-    record Fails(String question, String finding, boolean isHelp) implements WorkCheck {}
+    record Fails(String question, String finding, boolean isHelp) implements WorkCheck {
+        Topic topic() {
+            return Topic.Objection.of(question);
+        }
+    }
 }

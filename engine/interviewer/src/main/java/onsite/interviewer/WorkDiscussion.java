@@ -8,7 +8,7 @@ import onsite.coach.mock.StatedCost;
 import onsite.rubrics.Answer;
 
 /// Discusses work that the candidate calls finished, with what the judge found in it.
-public record WorkDiscussion(Situation now) {
+record WorkDiscussion(Situation now) {
     private static final int FOLLOW_UPS_MAX = 2;
 
     /// With less time left, the interviewer opens no new subject.
@@ -16,7 +16,7 @@ public record WorkDiscussion(Situation now) {
 
     /// Checks the draft, and reacts.
     Reply review() {
-        return switch (now.work().get()) {
+        return switch (now.work()) {
             case WorkCheck.Untouched _ ->
                 now.progress().solved()
                         ? next()
@@ -24,7 +24,7 @@ public record WorkDiscussion(Situation now) {
             case WorkCheck.Running _ ->
                 Reply.of(
                         Move.READ_WORK,
-                        now.dialogue().vary("Okay, let me read through it.", "Give me a moment to read it."));
+                        now.transcript().vary("Okay, let me read through it.", "Give me a moment to read it."));
             case WorkCheck.Fails fails -> challenge(fails);
             case WorkCheck.Passes _ -> next().after(now.progress().solved() ? "" : "I don't see a bug.");
             case WorkCheck.Unknown _ -> next().after("Okay.");
@@ -33,39 +33,38 @@ public record WorkDiscussion(Situation now) {
 
     /// The same question only counts as help once.
     Reply challenge(WorkCheck.Fails fails) {
-        Reply challenge = Reply.of(Move.CHALLENGE, fails.question());
-        if (now.dialogue().timesSaid(fails.question()) > 0) {
+        Reply challenge = Reply.about(Move.CHALLENGE, fails.topic(), fails.question());
+        if (now.transcript().has(fails.topic())) {
             return challenge.after("I still have the same question.");
         }
         return challenge.withHelp(fails.isHelp() ? Reply.NUDGE : 0);
     }
 
     /// The next point on the agenda, once the work seems right.
-    public Reply next() {
-        Dialogue dialogue = now.dialogue();
+    Reply next() {
+        Transcript transcript = now.transcript();
         Brief brief = now.brief();
         if (!now.progress().planned()
-                && !dialogue.has(Move.REVIEW)
+                && !transcript.has(Move.REVIEW)
                 && brief.agenda().after().isEmpty()) {
             return Reply.of(Move.REVIEW, "Tell me how it works.");
         }
-        if (brief.complexity().isPresent() && !dialogue.has(Move.ASK_FINAL_COMPLEXITY)) {
+        if (brief.complexity().isPresent() && !transcript.has(Move.ASK_FINAL_COMPLEXITY)) {
             String aboutN = brief.complexity().get().aboutN();
             return Reply.of(
                     Move.ASK_FINAL_COMPLEXITY,
-                    "Now that it's written, what's the time and space complexity?"
-                            + (dialogue.timesSaid(aboutN) == 0 ? aboutN : ""));
+                    "Now that it's written, what's the time and space complexity?" + transcript.once(aboutN));
         }
         List<String> criteria = now.progress().isLastStage() ? brief.agenda().after() : List.of();
         return brief.agenda()
-                .nextProbe(Move.REVIEW, criteria, dialogue)
+                .nextProbe(Move.REVIEW, criteria, transcript)
                 .orElseGet(() -> now.progress().solved()
                         ? followUp()
                         : Reply.of(Move.ASK_TO_SUBMIT, brief.agenda().askToSubmit()));
     }
 
     private Reply followUp() {
-        int asked = (int) now.dialogue().count(Move.FOLLOW_UP);
+        int asked = (int) now.transcript().count(Move.FOLLOW_UP);
         if (asked >= Math.min(FOLLOW_UPS_MAX, now.brief().followUps().size())
                 || now.left().compareTo(FOLLOW_UP_TIME) < 0) {
             return Reply.of(Move.CLOSE, now.onward());
@@ -77,16 +76,15 @@ public record WorkDiscussion(Situation now) {
 
     /// Reacts to the complexity that the candidate states for finished code.
     Reply checkComplexity(CandidateMessage message) {
-        String again = "And the complexity?";
+        Topic missing = Topic.Complexity.of(Topic.Doubt.MISSING);
         if (message.claim().isEmpty()
                 && message.isShort()
                 && message.act() != DialogueAct.NO
                 && !message.has("unchanged")
-                && now.dialogue().timesSaid(again) == 0) {
-            return Reply.of(Move.ASK_FINAL_COMPLEXITY, again);
+                && !now.transcript().has(missing)) {
+            return Reply.about(Move.ASK_FINAL_COMPLEXITY, missing, "And the complexity?");
         }
-        Optional<Attempt> attempt =
-                now.work().get() instanceof WorkCheck.Passes passes ? passes.attempt() : Optional.empty();
+        Optional<Attempt> attempt = now.work() instanceof WorkCheck.Passes passes ? passes.attempt() : Optional.empty();
         return now.brief()
                 .complexity()
                 .flatMap(goal -> doubtTime(goal, message, attempt).filter(this::isNew))
@@ -94,15 +92,18 @@ public record WorkDiscussion(Situation now) {
                 .orElseGet(() -> next().after("Okay."));
     }
 
+    /// A doubt about the plan doesn't stand in for one about the code.
     private boolean isNew(Reply reply) {
-        return now.dialogue().timesSaid(reply.words()) == 0;
+        return reply.topic().equals(Topic.Complexity.of(Topic.Doubt.UNREADABLE))
+                ? !now.transcript().has(reply.topic())
+                : !now.transcript().has(reply.move(), reply.topic());
     }
 
     private Optional<Reply> doubtTime(ComplexityGoal goal, CandidateMessage message, Optional<Attempt> attempt) {
         if (now.progress().time().isEmpty()) {
             return message.act() == DialogueAct.NO
                     ? Optional.empty()
-                    : Optional.of(Reply.of(Move.ASK_FINAL_COMPLEXITY, goal.askToRestate()));
+                    : Optional.of(goal.askToRestate(Move.ASK_FINAL_COMPLEXITY));
         }
         StatedCost stated = now.progress().time().get();
         boolean refuted = attempt.filter(code -> code.measured().isPresent() || code.isSlow())
@@ -111,10 +112,12 @@ public record WorkDiscussion(Situation now) {
         if (refuted) {
             String words = "Are you sure it's " + stated.quoted()
                     + "? If the input doubles, how much more work does your code do?";
-            return Optional.of(Reply.of(Move.ASK_FINAL_COMPLEXITY, words));
+            var topic = new Topic.Complexity(Topic.Doubt.TIME, stated.quoted());
+            return Optional.of(Reply.about(Move.ASK_FINAL_COMPLEXITY, topic, words));
         }
         return goal.compare(stated) > 0
-                ? Optional.of(Reply.of(Move.REVIEW, "Okay. How would you make it faster?"))
+                ? Optional.of(Reply.about(
+                        Move.REVIEW, Topic.Complexity.of(Topic.Doubt.SLOW), "Okay. How would you make it faster?"))
                 : Optional.empty();
     }
 
@@ -122,8 +125,9 @@ public record WorkDiscussion(Situation now) {
         return now.progress()
                 .space()
                 .filter(stated -> attempt.needsMoreSpaceThan(stated.growth()))
-                .map(stated -> Reply.of(
+                .map(stated -> Reply.about(
                         Move.ASK_FINAL_COMPLEXITY,
+                        new Topic.Complexity(Topic.Doubt.SPACE, stated.quoted()),
                         "Are you sure it's " + stated.quoted() + " space? Look at what you store."));
     }
 }

@@ -1,16 +1,22 @@
-/// Decides what the interviewer says next, in any round in which the candidate builds something.
+/// Takes the interviewer's turns, in every format of round.
 ///
-/// In: a [CandidateMessage], and the [Situation]: the exercise's [Brief], the [Dialogue] so far, and a [WorkCheck] with
-/// what the judge found in the current draft. Out: a [Reply], which says how much it helps.
+/// In: the [Transcript] so far, and the candidate's message. Out: a [TurnResult], with the [Reply] and the [Hearing]
+/// of the message. Start reading at [TurnLoop].
 ///
-/// - [BuiltInInterviewer] replies by rule. It recognizes a [DialogueAct] by its wording, and hands over to
-///   [SmallTalk], [PlanDiscussion] or [WorkDiscussion]. It can't read an idea, so it never calls one right.
-/// - [ModelInterviewer] builds the request for a language model, and turns its words into a reply.
-/// - [Interjections] has what the interviewer says without being spoken to.
-/// - [ComplexityGoal] reads a [ComplexityClaim] as a growth in the tests' n, and keeps the candidate's words.
+/// - [TurnLoop] waits for speech to end, asks a language model, and falls back on the rules. It has the [SmallTalk],
+///   the [HintOffers] and the clock, which all formats share. An [InterviewPolicy] supplies the rest.
+/// - [WorkPolicy] is for rounds in which the candidate builds something. [BuiltInInterviewer] has its rules, with
+///   [PlanDiscussion] and [WorkDiscussion], and [ModelInterviewer] briefs its model. Requirements come only from the
+///   [Brief]. [ComplexityGoal] reads a [ComplexityClaim] as a growth in the tests' n.
+/// - [QuestionPolicy] is for questions that are answered in words, and [QuestionProber] follows up on them.
+/// - The policy for designs is in `onsite.systemdesign`.
+/// - [Narrator] has the words for what isn't a message, such as a verdict.
 /// - [CountedHelp] says which replies cost like a hint.
 ///
-/// Either way, requirements come only from the brief's facts. Knows nothing about HTTP, storage or the sandbox.
+/// The rules recognize a [DialogueAct] by the candidate's wording. They can't read an idea, so they never call one
+/// right. They know their own earlier lines by [Move] and [Topic], and never by their words.
+///
+/// Knows nothing about HTTP, storage or the sandbox.
 @NullMarked
 package onsite.interviewer;
 

@@ -11,18 +11,18 @@ class AnswerMessageTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "Sorry, could you say that again?|REPEAT",
-                "What do you mean by conflict?|MEANING",
-                "Hmm, good question. Let me think.|MOMENT",
-                "How are we on time?|TIME_LEFT",
-                "Does that answer it?|FINISHED",
+                "Sorry, could you say that again?|ASK_REPEAT",
+                "What do you mean by conflict?|ASK_MEANING",
+                "Hmm, good question. Let me think.|ASK_MOMENT",
+                "How are we on time?|ASK_TIME_LEFT",
+                "Does that answer it?|DONE",
                 "Is the drop on all platforms, and did anything ship on Tuesday?|QUESTION",
-                "I can't think of one. Could I have a different question?|SKIP",
-                "Can I use an example from my internship?|CHOOSE_EXAMPLE",
-                "Honestly, I can't think of one.|BLANK"
+                "I can't think of one. Could I have a different question?|GIVE_UP",
+                "Can I use an example from my internship?|MAY_PICK_EXAMPLE",
+                "Honestly, I can't think of one.|STUCK"
             })
-    void aRequestIsNotAnAnswer(String text, AnswerMessage.Purpose purpose) {
-        assertThat(AnswerMessage.of(text)).isEqualTo(new AnswerMessage(purpose, false));
+    void aRequestIsNotAnAnswer(String text, DialogueAct act) {
+        assertThat(AnswerMessage.of(text)).isEqualTo(new AnswerMessage(act, false));
     }
 
     @ParameterizedTest
@@ -37,6 +37,6 @@ class AnswerMessageTest {
                 "No."
             })
     void aStoryMayUseTheSameWords(String text) {
-        assertThat(AnswerMessage.of(text)).isEqualTo(new AnswerMessage(AnswerMessage.Purpose.NONE, true));
+        assertThat(AnswerMessage.of(text)).isEqualTo(new AnswerMessage(DialogueAct.STATEMENT, true));
     }
 }

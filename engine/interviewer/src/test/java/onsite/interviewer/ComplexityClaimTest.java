@@ -86,6 +86,7 @@ class ComplexityClaimTest {
     void aSizeThatNamesTheTableIsNeverSpoken() {
         ComplexityGoal goal = goal("n", "kinds of coins times amount");
 
-        assertThat(goal.aboutN() + goal.askToRestate()).doesNotContain("amount");
+        assertThat(goal.aboutN() + goal.askToRestate(Move.ASK_COMPLEXITY).words())
+                .doesNotContain("amount");
     }
 }

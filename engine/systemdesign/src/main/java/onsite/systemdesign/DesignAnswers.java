@@ -8,13 +8,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import onsite.interviewer.Line;
 import onsite.rubrics.Answer;
 import onsite.rubrics.AnswerType;
 import onsite.rubrics.Exchange;
 import onsite.systemdesign.DesignDiscussion.AskedDive;
 import onsite.systemdesign.DesignDiscussion.Message;
 import onsite.systemdesign.DesignSession.DiveRun;
-import onsite.systemdesign.DesignSession.Line;
 
 /// Collects an interview's words for a reader: the API, the tables, each deep dive, and each [Invariant].
 ///
@@ -76,11 +76,11 @@ public final class DesignAnswers {
         discussion.dives().forEach(asked -> answers.add(dive(asked, conversation(asked))));
         for (DeepDiveQuestion dive : skipped(allowed)) {
             var unasked = new AskedDive(session.fitted(dive), 0, session.drawing(), session.drawing());
-            answers.add(dive(unasked, session.converses() ? aboutInvariantsOf(dive) : List.of()));
+            answers.add(dive(unasked, session.rules().asksEverything() ? aboutInvariantsOf(dive) : List.of()));
         }
         session.invariants().forEach(each -> answers.add(invariant(each)));
         // A model counts its own help, so the reader counts it again.
-        if (session.converses() && lines.stream().anyMatch(line -> !line.model().isEmpty())) {
+        if (session.rules().chargesForHelp() && lines.stream().anyMatch(Line::byModel)) {
             String context = session.interview().problem()
                     + "\nThe prepared faults, the simulation's results, and questions about them aren't hints or nudges.";
             answers.add(new Answer(
@@ -98,7 +98,7 @@ public final class DesignAnswers {
     private List<DeepDiveQuestion> skipped(Duration allowed) {
         List<DeepDiveQuestion> atLeast =
                 discussion.dives().isEmpty() ? session.interview().faults() : List.of();
-        if (!session.converses()) {
+        if (!session.rules().asksEverything()) {
             return atLeast;
         }
         long timeFor = allowed.minus(session.usedBeforeWrapUp()).dividedBy(DIVE_TIME);
@@ -148,7 +148,7 @@ public final class DesignAnswers {
     }
 
     private void addIgnoredProbe(List<Exchange> conversation, String key) {
-        if (session.converses() && !conversation.isEmpty()) {
+        if (session.rules().asksEverything() && !conversation.isEmpty()) {
             discussion
                     .ignoredProbe(key)
                     .ifPresent(probe -> conversation.add(new Exchange(Answer.FOLLOW_UP + probe, "")));
@@ -210,11 +210,11 @@ public final class DesignAnswers {
     /// @param from the first line that may be included
     private Exchange exchange(Message message, int from) {
         int first = message.line();
-        while (first > from && !lines.get(first - 1).candidate()) {
+        while (first > from && !lines.get(first - 1).byCandidate()) {
             first--;
         }
         return new Exchange(
-                lines.subList(first, message.line()).stream().map(Line::text).collect(Collectors.joining(" ")),
+                lines.subList(first, message.line()).stream().map(Line::words).collect(Collectors.joining(" ")),
                 message.text());
     }
 
@@ -258,9 +258,7 @@ public final class DesignAnswers {
         Optional<DiveRun> first = session.runs().first(dive);
         List<String> parts = new ArrayList<>();
         parts.add("A measure that's already in the drawing counts as a fix if the candidate names it.");
-        if (session.converses()) {
-            parts.add("Removing a required feature, or the call that provides it, isn't a fix.");
-        }
+        parts.add("Removing a required feature, or the call that provides it, isn't a fix.");
         parts.add("Their drawing:\n" + asked.before().strip());
         first.ifPresent(run -> parts.add("Simulated: " + session.result(dive, run)));
         if (!asked.after().equals(asked.before())) {

@@ -27,7 +27,7 @@ final class DesignDiscussion {
     /// The most follow-up questions in one deep dive or step. Without a model, they can't react to the answer.
     static final int PLAIN_PROBES_MAX = 2;
 
-    private static final int MODEL_PROBES_MAX = 6;
+    static final int MODEL_PROBES_MAX = 6;
 
     /// The criteria that a deep dive's own question asks for.
     static final Set<String> ASKED_FOR = Set.of("effect", "fix");
@@ -124,7 +124,7 @@ final class DesignDiscussion {
     void hear(String text, boolean asks, List<String> covered, int line, DesignPhase phase, String dive) {
         Set<String> fresh = covered.stream().filter(noticed::add).collect(Collectors.toSet());
         messages.add(new Message(text, line, phase, dive, asks, fresh));
-        progress(messages.getLast()).covered().addAll(covered);
+        progress(dive, phase).covered().addAll(covered);
         if (!asks || !text.contains("?")) {
             dropProbe(probeKey(dive, phase));
         }
@@ -148,24 +148,24 @@ final class DesignDiscussion {
         return dive.isEmpty() ? phase.id() : dive;
     }
 
-    /// Picks the follow-up question for the latest message, and counts it as asked.
-    Optional<Probe> probe(DesignEvent.ModelTurn turn) {
-        Message message = messages.getLast();
-        Progress sofar = progress(message);
-        Optional<Probe> proposed = Optional.of(new Probe(turn.topic(), turn.probe()))
-                .filter(it -> !it.topic().isEmpty());
-        if (!turn.decided() && message.dive().isEmpty()) {
-            proposed = Optional.of(new Probe(DESIGN, ""));
-        } else if (!turn.decided()) {
-            // Most answers have these, and the reader's follow-up questions ask for them otherwise.
-            sofar.covered().addAll(ASKED_FOR);
-        }
-        Rubric rubric = message.dive().isEmpty() ? general(message.phase(), turn.topic()) : DIVE;
-        Optional<Probe> next = new Prober(rubric, level, turn.decided() ? MODEL_PROBES_MAX : PLAIN_PROBES_MAX, true)
-                .next(sofar.asked(), sofar.covered(), proposed);
-        next.ifPresent(sofar.asked()::add);
-        next.ifPresent(probe -> awaitReply(message.dive(), message.phase(), probe.question()));
-        return next;
+    /// Picks the next follow-up question.
+    ///
+    /// @param dive the id of the open deep dive or invariant, or empty
+    /// @param proposed a model's question, if there is one
+    Optional<Probe> nextProbe(
+            String dive, DesignPhase phase, Set<String> alsoCovered, Optional<Probe> proposed, int limit) {
+        Progress sofar = progress(dive, phase);
+        Set<String> covered = new HashSet<>(sofar.covered());
+        covered.addAll(alsoCovered);
+        Rubric rubric =
+                dive.isEmpty() ? general(phase, proposed.map(Probe::topic).orElse("")) : DIVE;
+        return new Prober(rubric, level, limit, true).next(sofar.asked(), covered, proposed);
+    }
+
+    /// Records a follow-up question that the interviewer has asked.
+    void probed(String dive, DesignPhase phase, Probe probe) {
+        progress(dive, phase).asked().add(probe);
+        awaitReply(dive, phase, probe.question());
     }
 
     /// Outside a deep dive, the only prepared questions are those that fit any claim about a design.
@@ -178,8 +178,8 @@ final class DesignDiscussion {
         return new Rubric(phase.label(), List.of(), List.of(), deeper);
     }
 
-    private Progress progress(Message message) {
-        return progress(message.dive().isEmpty() ? message.phase().id() : topic(message.dive()));
+    private Progress progress(String dive, DesignPhase phase) {
+        return progress(dive.isEmpty() ? phase.id() : topic(dive));
     }
 
     private Progress progress(String key) {

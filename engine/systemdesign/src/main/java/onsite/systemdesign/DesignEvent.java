@@ -1,13 +1,17 @@
 package onsite.systemdesign;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import onsite.exercise.KebabCaseEnum;
 import onsite.exercise.interview.Grade;
 import onsite.exercise.interview.Level;
-import onsite.interviewer.Move;
+import onsite.interviewer.Hearing;
+import onsite.interviewer.Intent;
+import onsite.interviewer.Observation;
 import onsite.interviewer.Reply;
+import onsite.interviewer.TurnResult;
+import onsite.systemdesign.compat.MatchedMessage;
 
 /// A stored event of a design interview. The names of the records and their components are part of the data format.
 public sealed interface DesignEvent {
@@ -19,7 +23,7 @@ public sealed interface DesignEvent {
     /// @param drawing the earlier design that this session repairs, or empty
     /// @param dive the deep dive that the earlier design failed, or empty
     /// @param reader whether a reader gets the candidate's words, so that the interviewer asks for them
-    /// @param conversation whether a fix is a hint, and hints cost points
+    /// @param conversation see [onsite.systemdesign.compat.DesignRuleVersion#of]
     record Begin(
             String design,
             Optional<Level> level,
@@ -43,24 +47,28 @@ public sealed interface DesignEvent {
     ///
     /// @param text empty if the interviewer spoke up by itself
     /// @param explains whether the text is about the design, rather than a request
-    /// @param facts the ids of the facts that the reply gives
-    /// @param answer those facts in words, which come before `speech`; may be empty
+    /// @param covered the topics that a model found dealt with
+    /// @param reply in plain text
     /// @param failure why the model didn't reply, as a sentence; may be empty
-    record Talk(String text, boolean explains, List<String> facts, String answer, Speech speech, String failure)
+    record Talk(String text, boolean explains, List<String> covered, Reply reply, String failure)
             implements DesignEvent {
-        public static Talk unprompted(Speech speech, String failure) {
-            return new Talk("", false, List.of(), "", speech, failure);
+        public static Talk unprompted(Reply reply) {
+            return new Talk("", false, List.of(), reply, "");
         }
     }
 
-    /// A stored [Reply], in plain text.
-    ///
-    /// @param model that worded it; empty for the built-in interviewer
-    record Speech(Move move, String topic, String words, int help, String model) {
-        public static Speech of(Reply reply, String model) {
-            return new Speech(reply.move(), reply.topic(), reply.words(), reply.help(), model);
-        }
+    /// The events that store a turn.
+    static List<DesignEvent> of(TurnResult turn) {
+        Hearing heard = turn.heard();
+        List<DesignEvent> events = new ArrayList<>();
+        events.add(
+                new Talk(heard.text(), heard.intent() == Intent.REMARK, heard.covered(), turn.reply(), turn.failure()));
+        heard.all(Observation.Estimate.class).forEach(each -> events.add(new Dictate(each.id(), each.calculation())));
+        return events;
     }
+
+    /// From here on, an interview that began in an earlier version goes on under today's rules.
+    record Upgrade() implements DesignEvent {}
 
     /// Takes back the candidate's latest message. Help that it got still counts.
     record Withdraw() implements DesignEvent {}
@@ -70,55 +78,8 @@ public sealed interface DesignEvent {
         return this instanceof Say || (this instanceof Talk talk && !talk.text().isEmpty());
     }
 
-    /// A message whose reply follows from what it matched. Earlier versions stored these, and so does a model that
-    /// has no words of its own.
-    ///
-    /// @param facts the ids of the facts that it asks for
-    /// @param maybe the ids of the facts that it might ask for
-    /// @param reply a scripted reply, or empty
-    /// @param intent empty in older interviews, whose messages got no follow-up questions
-    record Say(
-            String text, List<String> facts, List<String> maybe, String reply, Optional<Intent> intent, ModelTurn turn)
-            implements DesignEvent {
-        public Say with(ModelTurn other) {
-            return new Say(text, facts, maybe, reply, intent, other);
-        }
-
-        boolean asks() {
-            return intent.map(it -> it == Intent.ASK).orElse(!facts.isEmpty() || text.contains("?"));
-        }
-    }
-
-    /// Whether a message is a question or an explanation.
-    enum Intent implements KebabCaseEnum {
-        ASK,
-        EXPLAIN
-    }
-
-    /// The rest of a language model's [onsite.rubrics.Turn], besides the facts.
-    ///
-    /// @param model its name; empty if the plain interviewer answered
-    /// @param topic of its follow-up question; empty if it has none
-    /// @param probe that question in its own words; may be empty
-    /// @param failure why the model didn't decide, as a sentence; may be empty
-    record ModelTurn(
-            String model,
-            boolean unknown,
-            boolean hint,
-            List<String> covered,
-            String topic,
-            String probe,
-            String failure) {
-        public static final ModelTurn NONE = failed("");
-
-        public static ModelTurn failed(String why) {
-            return new ModelTurn("", false, false, List.of(), "", "", why);
-        }
-
-        boolean decided() {
-            return !model.isEmpty();
-        }
-    }
+    /// Only earlier versions stored these.
+    record Say(MatchedMessage message) implements DesignEvent {}
 
     record Estimate(String id, String text) implements DesignEvent {}
 

@@ -1,19 +1,29 @@
 package onsite.systemdesign;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.coach.session.TimedEvent;
+import onsite.interviewer.Line;
 import onsite.interviewer.Move;
+import onsite.interviewer.Reply;
+import onsite.interviewer.Topic;
+import onsite.rubrics.Turn.Probe;
 import onsite.systemdesign.DesignSession.DiveRun;
+import onsite.systemdesign.compat.DesignRuleVersion;
+import onsite.systemdesign.compat.MatchedMessage;
+import onsite.systemdesign.compat.MatchedMessageReplies;
 
 /// Applies an interview's events in order: records the candidate's work, moves between phases, and has the
 /// [DesignInterviewer] respond.
 final class DesignEventReplayer {
-    /// A question that moving on answers.
+    /// A model's question that moving on answers.
     private static final Pattern OFFER = Pattern.compile(
             "(?i)\\b(?:move on|next question|wrap up|anything else|ready|questions for me|a hint)\\b[^.?]*\\?$");
 
@@ -23,6 +33,7 @@ final class DesignEventReplayer {
     private final DesignEvent.Begin first;
     private final DesignInterview interview;
     private final DesignDiscussion discussion;
+    private final MatchedMessageReplies oldReplies = new MatchedMessageReplies();
 
     DesignEventReplayer(
             DesignSession session, DesignProgress progress, DesignInterviewer interviewer, DesignEvent.Begin first) {
@@ -35,6 +46,12 @@ final class DesignEventReplayer {
     }
 
     void replay(List<TimedEvent<DesignEvent>> events) {
+        withoutWithdrawn(events)
+                .forEach((position, event) -> session.transcript()
+                        .during(position, position == 0 ? this::begin : () -> apply(event), () -> progress.latest));
+    }
+
+    private void begin() {
         if (session.isRepair()) {
             progress.step = DesignPhase.DESIGN;
             progress.current = interview.dive(first.dive());
@@ -46,38 +63,47 @@ final class DesignEventReplayer {
         } else {
             interviewer.say(interview.opening(), progress.latest);
         }
-        withoutWithdrawn(events).forEach(this::apply);
     }
 
-    private static List<TimedEvent<DesignEvent>> withoutWithdrawn(List<TimedEvent<DesignEvent>> events) {
-        List<TimedEvent<DesignEvent>> kept = new ArrayList<>();
-        for (TimedEvent<DesignEvent> each : events) {
-            if (each.event() instanceof DesignEvent.Withdraw) {
+    /// By their positions.
+    private static SortedMap<Integer, TimedEvent<DesignEvent>> withoutWithdrawn(List<TimedEvent<DesignEvent>> events) {
+        var kept = new TreeMap<Integer, TimedEvent<DesignEvent>>();
+        for (int position = 0; position < events.size(); position++) {
+            if (events.get(position).event() instanceof DesignEvent.Withdraw) {
                 withdrawLatest(kept);
             }
-            kept.add(each);
+            kept.put(position, events.get(position));
         }
         return kept;
     }
 
     /// Removes the latest message, and whatever the interviewer has said since, unless it helped.
-    private static void withdrawLatest(List<TimedEvent<DesignEvent>> events) {
-        for (int i = events.size() - 1; i > 0; i--) {
-            DesignEvent event = events.get(i).event();
-            if (event instanceof DesignEvent.Talk talk && talk.speech().help() > 0) {
-                events.set(
-                        i,
-                        new TimedEvent<>(
-                                DesignEvent.Talk.unprompted(talk.speech(), ""),
-                                events.get(i).at()));
+    private static void withdrawLatest(SortedMap<Integer, TimedEvent<DesignEvent>> events) {
+        for (int position : List.copyOf(events.reversed().keySet())) {
+            TimedEvent<DesignEvent> timed = Objects.requireNonNull(events.get(position));
+            DesignEvent event = timed.event();
+            if (event instanceof DesignEvent.Talk talk && talk.reply().help() > 0) {
+                Reply help = talk.reply().withFacts(List.of()).withAnswer("");
+                events.put(position, new TimedEvent<>(DesignEvent.Talk.unprompted(help), timed.at()));
             } else if (event instanceof DesignEvent.Talk
                     || event instanceof DesignEvent.Say
                     || event instanceof DesignEvent.Dictate) {
-                events.remove(i);
+                events.remove(position);
             }
             if (event.isMessage()) {
                 return;
             }
+        }
+    }
+
+    /// A reader needs a mock round. Without one, the multiple-choice questions still count.
+    private void upgrade() {
+        boolean wasInQuiz = progress.step == DesignPhase.DEEP_DIVE
+                && session.walkthrough().open().isPresent();
+        progress.rules = DesignRuleVersion.CURRENT;
+        progress.needsReader |= !session.mockRound().isEmpty();
+        if (wasInQuiz && progress.needsReader) {
+            askNextQuestion();
         }
     }
 
@@ -87,8 +113,9 @@ final class DesignEventReplayer {
         }
         switch (timed.event()) {
             case DesignEvent.Begin _, DesignEvent.Withdraw _ -> {}
+            case DesignEvent.Upgrade _ -> upgrade();
             case DesignEvent.Talk talk -> talk(talk);
-            case DesignEvent.Say message -> talk(message);
+            case DesignEvent.Say(MatchedMessage message) -> convert(message);
             case DesignEvent.Estimate(String id, String text) -> estimate(id, text);
             case DesignEvent.Dictate(String id, String text) -> estimate(id, text);
             case DesignEvent.Draw(String text) -> draw(text);
@@ -148,46 +175,55 @@ final class DesignEventReplayer {
     }
 
     private void talk(DesignEvent.Talk talk) {
-        progress.asked.addAll(talk.facts());
+        Reply reply = talk.reply();
+        progress.asked.addAll(reply.facts());
         if (talk.isMessage()) {
-            file(talk.text(), !talk.explains(), List.of());
+            file(talk.text(), !talk.explains(), talk.covered());
         }
         session.transcript().add(talk, progress.latest);
-        DesignEvent.Speech speech = talk.speech();
-        boolean modelAsks = !speech.model().isEmpty()
-                && speech.help() == 0
-                && speech.words().endsWith("?")
-                && !OFFER.matcher(speech.words()).find();
-        boolean challenges = speech.move() == Move.CHALLENGE && progress.step == DesignPhase.DEEP_DIVE;
-        if (speech.move() == Move.PROBE || (talk.explains() && (modelAsks || challenges))) {
-            discussion.awaitReply(topic(), phase(), speech.words());
+        boolean modelAsks = !reply.model().isEmpty()
+                && reply.help() == 0
+                && reply.words().endsWith("?")
+                && !OFFER.matcher(reply.words()).find();
+        boolean challenges = reply.move() == Move.CHALLENGE && progress.step == DesignPhase.DEEP_DIVE;
+        if (talk.explains() && (modelAsks || challenges)) {
+            discussion.awaitReply(session.scope(), session.phase(), reply.words());
+        }
+        noteProbe(reply);
+    }
+
+    private void noteProbe(Reply reply) {
+        if (reply.move() == Move.PROBE && reply.topic() instanceof Topic.Criterion criterion) {
+            discussion.probed(session.scope(), session.phase(), new Probe(criterion.id(), reply.words()));
         }
     }
 
-    private void talk(DesignEvent.Say message) {
+    private void convert(MatchedMessage message) {
+        boolean afterMenu = session.lines().getLast().topic() instanceof Topic.Guess;
         progress.asked.addAll(message.facts());
-        file(message.text(), message.asks(), message.turn().covered());
-        interviewer.hear(message, () -> discussion.probe(message.turn()), progress.latest);
+        file(message.text(), message.asks(), message.covered());
+        session.transcript().add(Line.candidate(message.text()), progress.latest);
+        var then = new MatchedMessageReplies.Moment(
+                progress.rules,
+                facts(message.facts()).map(HiddenRequirement::answer).collect(Collectors.joining(" ")),
+                facts(message.maybe()).map(fact -> fact.asks().getFirst()).toList(),
+                afterMenu,
+                session.scope(),
+                session.scale()::fill,
+                session::nextProbe);
+        for (Reply reply : oldReplies.to(message, then)) {
+            session.transcript().say(reply, progress.latest);
+            noteProbe(reply);
+        }
+    }
+
+    private Stream<HiddenRequirement> facts(List<String> ids) {
+        return interview.facts(session.level()).stream().filter(fact -> ids.contains(fact.id()));
     }
 
     /// Files a message under the current step and deep dive.
     private void file(String text, boolean asks, List<String> covered) {
-        discussion.hear(text, asks, covered, session.lines().size(), phase(), topic());
-    }
-
-    /// The open deep dive or invariant; empty if there is none.
-    private String topic() {
-        return session.discussed()
-                .map(DeepDiveQuestion::id)
-                .or(() -> session.openInvariant().map(Invariant::topic))
-                .orElse("");
-    }
-
-    private DesignPhase phase() {
-        if (session.openInvariant().isPresent()) {
-            return DesignPhase.DEEP_DIVE;
-        }
-        return session.isWrappingUp() ? DesignPhase.WRAP_UP : progress.step;
+        discussion.hear(text, asks, covered, session.lines().size(), session.phase(), session.scope());
     }
 
     private void estimate(String id, String text) {

@@ -84,7 +84,7 @@ final class DesignGrader {
     }
 
     private List<DesignTranscript.Help> hints() {
-        return session.converses()
+        return session.rules().chargesForHelp()
                 ? session.transcript().help().stream()
                         .filter(DesignTranscript.Help::counts)
                         .toList()

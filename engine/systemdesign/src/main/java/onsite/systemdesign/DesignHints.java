@@ -1,17 +1,16 @@
 package onsite.systemdesign;
 
-import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import onsite.interviewer.Move;
+import onsite.interviewer.Narrator;
 import onsite.interviewer.Reply;
 
 /// Picks the hint for where the candidate is now. General advice is a nudge, and anything about this system is a fix.
 ///
 /// @param check of the drawing; empty outside the design step
 record DesignHints(DesignSession now, Optional<DrawingCheck> check) {
-    /// Follow-ups that give nothing away, so they aren't worth a point.
+    /// Prepared follow-ups that give nothing away, so they aren't worth a point.
     private static final Pattern EMPTY_QUESTION =
             Pattern.compile("(What would you change|smallest change that fixes it)\\?$");
 
@@ -60,17 +59,25 @@ record DesignHints(DesignSession now, Optional<DrawingCheck> check) {
         }
         DeepDiveQuestion fitted = now.fitted(dive);
         Reply first = run.filter(it -> !dive.isGrowth() && now.failed(dive, it))
+                .filter(it -> DesignInterviewer.repeatsCalls(fitted, it) || hasLead(dive, fitted))
                 .map(it -> now.scale()
                         .fill(
                                 DesignInterviewer.missed(fitted, it)
                                         .replace("{result}", "")
                                         .strip(),
                                 MetricFormat.words(it.outcome())))
-                .filter(words -> !EMPTY_QUESTION.matcher(words).find())
                 .map(DesignHints::fix)
                 .orElse(trace);
         String firstSentence = now.scale().fill(fitted.strong()).split("(?<=\\.)\\s", 2)[0];
         return Stream.of(path, first, fix(firstSentence));
+    }
+
+    /// Whether the deep dive has a follow-up that points to its fix, and still fits the drawing.
+    private static boolean hasLead(DeepDiveQuestion dive, DeepDiveQuestion fitted) {
+        return dive.missed().equals(fitted.missed())
+                && dive.missed()
+                        .filter(words -> !EMPTY_QUESTION.matcher(words.strip()).find())
+                        .isPresent();
     }
 
     private String missingPath(Optional<DeepDiveQuestion> dive) {
@@ -78,10 +85,10 @@ record DesignHints(DesignSession now, Optional<DrawingCheck> check) {
     }
 
     private static Reply nudge(String words) {
-        return new Reply(Move.HINT, "", List.of(), words, Reply.NUDGE);
+        return Narrator.hint(words).withHelp(Reply.NUDGE);
     }
 
     private static Reply fix(String words) {
-        return new Reply(Move.HINT, "", List.of(), words, Reply.FIX);
+        return Narrator.hint(words).withHelp(Reply.FIX);
     }
 }

@@ -3,15 +3,16 @@ package onsite.systemdesign;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import onsite.exercise.interview.Level;
-import onsite.rubrics.Turn;
+import onsite.interviewer.Line;
+import onsite.interviewer.Move;
+import onsite.interviewer.Reply;
+import onsite.interviewer.Topic;
 import onsite.systemdesign.DesignSession.DiveRun;
-import onsite.systemdesign.DesignSession.Line;
 import onsite.systemdesign.EstimateGrader.Grade;
 
 /// Generates the interviewer's lines. The interviewer never judges free text, and never raises an objection twice.
@@ -25,21 +26,15 @@ final class DesignInterviewer {
                     + " arrive at peak, but your design handles only {capacity}. {bottleneck} is"
                     + " the bottleneck. What would you change?";
 
-    private static final String NOTHING_PREPARED =
-            "I'm not sure what you're asking. Tell me what you'd assume, and go on.";
-    private static final String NO_HINT =
-            "I don't give hints in this round. Pick one request, and tell me what has to happen to it.";
     private static final String WRITE_DOWN = " Then write down your API, and your tables with their keys.";
     private static final String DRAW = "Now draw it. What does a request pass through?";
-    private static final String NOTED = "Noted. Go on.";
 
     private static final int DOUBTS_MAX = 2;
 
     private final DesignInterview interview;
     private final Level level;
     private final ScaleParameters scale;
-    private final boolean wantsWords;
-    private final boolean converses;
+    private final DesignProgress progress;
     private final DesignTranscript transcript;
     private final Set<String> objections = new HashSet<>();
     private final Set<HiddenRequirement> told = new HashSet<>();
@@ -50,13 +45,12 @@ final class DesignInterviewer {
             DesignInterview interview,
             Level level,
             ScaleParameters scale,
-            DesignEvent.Begin first,
+            DesignProgress progress,
             DesignTranscript transcript) {
         this.interview = interview;
         this.level = level;
         this.scale = scale;
-        this.wantsWords = first.reader();
-        this.converses = first.conversation();
+        this.progress = progress;
         this.transcript = transcript;
     }
 
@@ -66,7 +60,11 @@ final class DesignInterviewer {
     }
 
     void say(String text, Instant at) {
-        transcript.add(new Line(false, scale.fill(text), at, List.of(), ""));
+        say(Reply.of(Move.SPEAK, text), at);
+    }
+
+    private void say(Reply reply, Instant at) {
+        transcript.say(Reply.about(reply.move(), reply.topic(), scale.fill(reply.words())), at);
     }
 
     private List<HiddenRequirement> facts(Predicate<HiddenRequirement> which) {
@@ -78,7 +76,7 @@ final class DesignInterviewer {
     }
 
     void hearChoice(WalkthroughQuiz.Answer answer, Instant at) {
-        transcript.add(new Line(true, answer.text(), at, List.of(), ""));
+        transcript.add(Line.candidate(answer.text()), at);
         String ours = "A strong answer: " + answer.question().right() + ".";
         say(
                 answer.isRight()
@@ -89,56 +87,6 @@ final class DesignInterviewer {
                                         .orElse("")
                                 + ours,
                 at);
-    }
-
-    /// @param probe picks the follow-up question for an explanation
-    void hear(DesignEvent.Say message, Supplier<Optional<Turn.Probe>> probe, Instant at) {
-        boolean afterMenu = message.intent().isPresent()
-                && !transcript.lines().getLast().choices().isEmpty();
-        transcript.add(new Line(true, message.text(), at, List.of(), ""));
-        String facts = answers(facts(fact -> message.facts().contains(fact.id())));
-        List<String> choices = facts(fact -> message.maybe().contains(fact.id())).stream()
-                .map(fact -> fact.asks().getFirst())
-                .toList();
-        if (message.turn().decided()) {
-            follow(message, facts, probe, at);
-        } else if (!facts.isEmpty()) {
-            say(facts, at);
-        } else if (!message.reply().isEmpty() && (message.asks() || objections.add(message.reply()))) {
-            say(message.reply(), at);
-        } else if (message.asks() && afterMenu) {
-            say(NOTHING_PREPARED, at);
-        } else if (!choices.isEmpty()) {
-            String text = choices.size() == 1 ? "Do you mean this?" : "Which do you mean?";
-            transcript.add(new Line(false, text, at, choices, ""));
-        } else if (message.asks()) {
-            say("I don't have an answer for that. Ask it another way, or tell me what you're assuming.", at);
-        } else {
-            say(
-                    message.intent()
-                            .flatMap(_ -> probe.get())
-                            .map(Turn.Probe::question)
-                            .orElse(NOTED),
-                    at);
-        }
-    }
-
-    /// Does what a model decided: gives the prepared answers, and then asks at most one question.
-    private void follow(DesignEvent.Say message, String facts, Supplier<Optional<Turn.Probe>> probe, Instant at) {
-        DesignEvent.ModelTurn turn = message.turn();
-        String known = (message.reply() + " " + facts).strip();
-        boolean unspecified = turn.unknown() || (message.asks() && known.isEmpty());
-        String open = known.isEmpty() ? Turn.UNSPECIFIED : Turn.REST_UNSPECIFIED;
-        String rest = turn.hint() ? NO_HINT : unspecified ? open : "";
-        String answer = (known + " " + rest).strip();
-        Optional<Turn.Probe> next = message.asks() || !rest.isEmpty() ? Optional.empty() : probe.get();
-        if (!answer.isEmpty() || (next.isEmpty() && !converses)) {
-            say(answer.isEmpty() ? NOTED : answer, at);
-        }
-        // Not through `say`, which would fill a name in braces with a number that nobody asked for.
-        next.map(Turn.Probe::question)
-                .ifPresent(question -> transcript.add(
-                        new Line(false, question, at, List.of(), question.equals(turn.probe()) ? turn.model() : "")));
     }
 
     void begin(DesignPhase step, Set<String> asked, Instant at) {
@@ -152,7 +100,11 @@ final class DesignInterviewer {
                 say("How many requests do we have to handle at peak?", at);
             }
             case DESIGN ->
-                say(objections.add(DRAW) ? DRAW + (wantsWords ? WRITE_DOWN : "") : "Okay. Back to your drawing.", at);
+                say(
+                        objections.add(DRAW)
+                                ? DRAW + (progress.needsReader ? WRITE_DOWN : "")
+                                : "Okay. Back to your drawing.",
+                        at);
         }
     }
 
@@ -178,14 +130,15 @@ final class DesignInterviewer {
         if (times > DOUBTS_MAX) {
             return false;
         }
-        String doubt = isLoad ? doubt(work.load(), work) : otherDoubt(work);
+        Reply doubt = isLoad ? doubt(work.load(), work) : otherDoubt(work);
         if (times < DOUBTS_MAX) {
-            say("Before you draw: " + doubt, at);
+            say(doubt.after("Before you draw:"), at);
         } else {
             List<HiddenRequirement> facts = facts(fact -> isLoad ? leadsToLoad(fact) : leadsToOthers(fact));
             told.addAll(facts);
             String stakes = "Try once more: without this calculation, your design won't count.";
-            say((doubt + " " + answers(facts)).strip() + " " + stakes, at);
+            String words = (doubt.words() + " " + answers(facts)).strip() + " " + stakes;
+            say(Reply.about(doubt.move(), doubt.topic(), words), at);
         }
         return true;
     }
@@ -202,32 +155,36 @@ final class DesignInterviewer {
                 .isPresent();
     }
 
-    private static String otherDoubt(RequiredEstimates work) {
+    private static Reply otherDoubt(RequiredEstimates work) {
+        List<Estimate> others = work.others().stream().map(Grade::estimate).toList();
+        String labels = others.stream().map(each -> "“" + each.label() + "”").collect(Collectors.joining(" or "));
         return work.others().stream()
                 .filter(grade -> grade.written().isPresent())
                 .findFirst()
                 .map(grade -> doubt(grade, work))
-                .orElse(work.others().stream()
-                        .map(grade -> "“" + grade.estimate().label() + "”")
-                        .collect(Collectors.joining(" or ", "I also need ", ".")));
+                .orElse(asking(others.size() == 1 ? others : List.of(), "I also need " + labels + "."));
+    }
+
+    private static Reply asking(List<Estimate> wanted, String words) {
+        return Reply.about(
+                Move.SPEAK, new Topic.Estimate(wanted.stream().map(Estimate::id).toList(), "", false), words);
     }
 
     /// Words the challenge. Every guess gets the same one, close or not.
-    private static String doubt(Grade grade, RequiredEstimates work) {
+    private static Reply doubt(Grade grade, RequiredEstimates work) {
+        Estimate estimate = grade.estimate();
         if (grade.written().isEmpty()) {
-            return "I don't have your number for “%s” yet."
-                    .formatted(grade.estimate().label());
+            return asking(List.of(estimate), "I don't have your number for “%s” yet.".formatted(estimate.label()));
         }
         Quantity written = grade.written().get();
         if (!written.hasSameDimension(grade.right())) {
-            return "%s has the wrong unit for “%s.”"
-                    .formatted(written, grade.estimate().label());
+            return asking(List.of(), "%s has the wrong unit for “%s.”".formatted(written, estimate.label()));
         }
-        return work.isGuess(grade)
+        String direction = written.inBaseUnits() < grade.right().inBaseUnits() ? "low" : "high";
+        String words = work.isGuess(grade)
                 ? "How did you get %s? Write out the calculation, starting from my numbers.".formatted(written)
-                : "%s looks far too %s to me. Take another look."
-                        .formatted(
-                                written, written.inBaseUnits() < grade.right().inBaseUnits() ? "low" : "high");
+                : "%s looks far too %s to me. Take another look.".formatted(written, direction);
+        return Reply.of(Move.SPEAK, words);
     }
 
     /// Explains why a design wouldn't count, before any fault is injected.
@@ -273,8 +230,9 @@ final class DesignInterviewer {
             text = "That run doesn't count, because something is missing. " + run.unmet();
             explain = "";
         } else if (failed) {
-            text = converses ? "{result} What went wrong, and what would you change?" : missed(dive, run);
-            explain = converses ? "" : " Tell me what went wrong, and why your fix works.";
+            boolean isHint = progress.rules.chargesForHelp();
+            text = isHint ? "{result} What went wrong, and what would you change?" : missed(dive, run);
+            explain = isHint ? "" : " Tell me what went wrong, and why your fix works.";
         } else {
             text = "It held.";
             explain = " Tell me what could have gone wrong, and what in your design prevents it.";
@@ -286,8 +244,12 @@ final class DesignInterviewer {
 
     /// A deep dive's own follow-up wouldn't fit a design that failed for another reason.
     static String missed(DeepDiveQuestion dive, DiveRun run) {
-        return run.outcome().twice() > 0 && !dive.predicts(DeepDiveQuestion.Measure.TWICE)
+        return repeatsCalls(dive, run)
                 ? "{result} What makes it safe to repeat a call?"
                 : dive.missed().orElse("It didn't hold. What would you change?");
+    }
+
+    static boolean repeatsCalls(DeepDiveQuestion dive, DiveRun run) {
+        return run.outcome().twice() > 0 && !dive.predicts(DeepDiveQuestion.Measure.TWICE);
     }
 }

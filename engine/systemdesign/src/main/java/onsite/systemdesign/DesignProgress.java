@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import onsite.exercise.interview.Grade;
 import onsite.systemdesign.DesignSession.DiveRun;
+import onsite.systemdesign.compat.DesignRuleVersion;
 
 /// The candidate's work so far. [DesignEventReplayer] writes it, and [DesignSession] reads it.
 final class DesignProgress {
@@ -23,6 +24,8 @@ final class DesignProgress {
     DesignPhase step = DesignPhase.CLARIFY;
     String drawing;
     String board;
+    DesignRuleVersion rules;
+    boolean needsReader;
     boolean isRehearsal;
     Instant latest;
     Optional<Snapshot> beforeDrawing = Optional.empty();
@@ -33,9 +36,11 @@ final class DesignProgress {
     Optional<DesignEvent.End> end = Optional.empty();
     Optional<Grade> guess = Optional.empty();
 
-    DesignProgress(String drawing, Instant began) {
-        this.drawing = DiagramLayout.without(drawing);
-        this.board = drawing;
+    DesignProgress(DesignEvent.Begin first, Instant began) {
+        this.rules = DesignRuleVersion.of(first.conversation());
+        this.needsReader = first.reader();
+        this.drawing = DiagramLayout.without(first.drawing());
+        this.board = first.drawing();
         this.latest = began;
     }
 

@@ -1,80 +1,77 @@
 package onsite.systemdesign;
 
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import onsite.interviewer.CandidateMessage;
-import onsite.interviewer.Dialogue;
 import onsite.interviewer.DialogueAct;
+import onsite.interviewer.HintOffers;
 import onsite.interviewer.Move;
 import onsite.interviewer.Reply;
-import onsite.interviewer.SmallTalk;
-import onsite.rubrics.AnswerType;
-import onsite.rubrics.Prober;
+import onsite.interviewer.Topic;
+import onsite.interviewer.Transcript;
 import onsite.rubrics.Turn;
 
 /// Replies to a message that asks for no fact. The rules only approve of what the simulation has run.
 ///
 /// @param left on the interview's clock
 /// @param check of the drawing; present if [#needsCheck] asks for it
-public record DesignReplies(DesignSession now, Duration left, Optional<DrawingCheck> check) {
+record DesignReplies(DesignSession now, Duration left, Optional<DrawingCheck> check) {
     private static final Set<DialogueAct> CHECKS_IN =
             Set.of(DialogueAct.DONE, DialogueAct.CHECK_WORK, DialogueAct.CHECK_IN);
     private static final Set<DialogueAct> WANTS_HELP =
             Set.of(DialogueAct.STUCK, DialogueAct.ASK_HINT, DialogueAct.ASK_SOLUTION);
 
     /// Whether the reply depends on how the drawing does in the simulation.
-    public static boolean needsCheck(DesignSession now, DialogueAct act) {
+    static boolean needsCheck(DesignSession now, CandidateMessage message) {
         return now.step() == DesignPhase.DESIGN
-                && (CHECKS_IN.contains(act) || WANTS_HELP.contains(act) || acceptsHint(now, act));
-    }
-
-    private static boolean acceptsHint(DesignSession now, DialogueAct act) {
-        return act == DialogueAct.YES && now.transcript().dialogue().pending().move() == Move.OFFER_HINT;
+                && (CHECKS_IN.contains(message.act())
+                        || WANTS_HELP.contains(message.act())
+                        || HintOffers.isAccepted(message, now.transcript().all()));
     }
 
     /// Whether the rules reply even if there's a model, which might approve of a drawing that fails.
-    public boolean overrulesModel(DialogueAct act) {
+    boolean overrulesModel(CandidateMessage message) {
+        DialogueAct act = message.act();
         boolean fails = !now.drawing().isBlank()
                 && check.filter(it -> !it.objection().isEmpty()).isPresent();
         return (fails && (act == DialogueAct.DONE || act == DialogueAct.CHECK_WORK))
-                || acceptsHint(now, act)
-                || act == DialogueAct.ASK_REPEAT;
+                || HintOffers.isAccepted(message, transcript());
     }
 
     /// Says how to draw a fix that the candidate has stated. The idea was theirs, so it isn't a hint.
-    public Optional<Reply> howToDraw(String words) {
-        String topic = scope() + "how-to-draw";
-        return ReadTimeMerge.isProposed(now, words) && !dialogue().has(Move.ANSWER, topic)
+    Optional<Reply> howToDraw(String words) {
+        var topic = new Topic.Instruction("how-to-draw " + now.scope());
+        return ReadTimeMerge.isProposed(now, words) && !transcript().has(topic)
                 ? Optional.of(Reply.about(Move.ANSWER, topic, ReadTimeMerge.HOW_TO_DRAW))
                 : Optional.empty();
     }
 
     /// Files a model's words so that the rules can take over at any point.
-    public Reply adopt(Turn.Speech speech) {
+    Reply adopt(Turn.Speech speech) {
         boolean probes = now.discussed().isPresent() && !speech.topic().isEmpty();
-        return new Reply(
-                probes ? Move.PROBE : Move.SPEAK, scope() + speech.topic(), List.of(), speech.words(), speech.help());
+        return Reply.about(probes ? Move.PROBE : Move.SPEAK, criterion(speech.topic()), speech.words())
+                .withHelp(speech.help());
     }
 
+    boolean isClosed() {
+        return now.isWrappingUp()
+                && now.openInvariant().isEmpty()
+                && transcript().has(Move.CLOSE, criterion(""));
+    }
+
+    Reply noHint() {
+        return onward(Move.ACKNOWLEDGE).after("I'm out of hints for this part.");
+    }
+
+    /// For a message that is neither small talk nor about hints.
+    ///
     /// @param objection the deep dive's prepared reply to these words; may be empty
-    public Reply reply(CandidateMessage message, String objection) {
-        DialogueAct act = message.act();
-        if (now.isWrappingUp() && now.openInvariant().isEmpty() && dialogue().has(Move.CLOSE, scope())) {
-            return answer(SmallTalk.afterClosing(message, dialogue(), left));
-        }
-        return switch (act) {
-            case GREETING, ASK_TIME_LEFT, ASK_MOMENT, ASK_REPEAT, ASK_SCORE, MAY_PROCEED, MAY_LOOK_UP ->
-                answer(SmallTalk.reply(act, dialogue(), left).orElseThrow());
-            case ASK_HINT -> hint();
-            case STUCK -> offerHint();
-            case ASK_SOLUTION -> offerHint().after("I'd like you to get there yourself.");
-            case DECLINE_HINT -> declined();
-            case YES -> acceptsHint(now, act) ? hint() : Reply.SILENCE;
-            case NO -> dialogue().pending().move() == Move.OFFER_HINT ? declined() : followUp("");
-            case GIVE_UP -> answer("Okay. " + onward());
-            case READY -> answer(now.step() == DesignPhase.DESIGN ? "Go ahead." : onward());
+    Reply reply(CandidateMessage message, String objection) {
+        return switch (message.act()) {
+            case NO -> followUp("");
+            case GIVE_UP -> onward(Move.ANSWER).after("Okay.");
+            case READY -> now.step() == DesignPhase.DESIGN ? answer("Go ahead.") : onward(Move.ANSWER);
             case ASK_MEANING -> answer(rephrase());
             case RESTATE -> answer("Here's how I'd put it: " + now.interview().problem());
             case DONE, CHECK_WORK -> checkIn(objection);
@@ -86,12 +83,12 @@ public record DesignReplies(DesignSession now, Duration left, Optional<DrawingCh
                         ? yourCall()
                         : Reply.of(
                                 Move.ASK_ASSUMPTION,
-                                dialogue()
+                                transcript()
                                         .vary(
                                                 "I don't have an answer for that. What would you assume?",
                                                 "Ask it another way, or tell me what you'd assume."));
-            case ACKNOWLEDGE -> Reply.SILENCE;
-            case STATEMENT -> message.isTentative() ? Reply.SILENCE : statement(message, objection);
+            case YES, ACKNOWLEDGE -> Reply.SILENCE;
+            default -> message.isTentative() ? Reply.SILENCE : statement(message, objection);
         };
     }
 
@@ -101,18 +98,16 @@ public record DesignReplies(DesignSession now, Duration left, Optional<DrawingCh
         if (!next.words().isEmpty() || awaitsAnswer()) {
             return next;
         }
-        String words = switch (now.step()) {
-            case CLARIFY -> message.isLong() ? onward() : "";
-            case DESIGN -> message.isLong() ? "Put that in your drawing, and tell me when you want me to try it." : "";
-            case ESTIMATE, DEEP_DIVE, WRAP_UP -> onward();
-        };
-        boolean isNew =
-                dialogue().replies().stream().noneMatch(each -> each.words().contains(words));
-        return words.isEmpty() || !isNew ? next : answer("Okay. " + words);
+        Reply instruction = now.step() == DesignPhase.DESIGN
+                ? instruct(Move.ANSWER, "draw", "Put that in your drawing, and tell me when you want me to try it.")
+                : onward(Move.ANSWER);
+        boolean thinksAloud =
+                !message.isLong() && (now.step() == DesignPhase.CLARIFY || now.step() == DesignPhase.DESIGN);
+        return thinksAloud || transcript().has(instruction.topic()) ? next : instruction.after("Okay.");
     }
 
     /// Whether the candidate's statements answer a question, rather than being thoughts while they work.
-    public boolean awaitsAnswer() {
+    boolean awaitsAnswer() {
         return now.isWrappingUp()
                 || (now.step() == DesignPhase.DEEP_DIVE
                         && now.current()
@@ -122,21 +117,26 @@ public record DesignReplies(DesignSession now, Duration left, Optional<DrawingCh
     }
 
     private Reply followUp(String objection) {
-        if (!objection.isEmpty() && !dialogue().has(Move.CHALLENGE, objection)) {
-            return Reply.about(Move.CHALLENGE, objection, now.scale().fill(objection));
+        if (!objection.isEmpty() && !transcript().has(Topic.Objection.of(objection))) {
+            return Reply.about(
+                    Move.CHALLENGE, Topic.Objection.of(objection), now.scale().fill(objection));
         }
-        if (!awaitsAnswer() || dialogue().has(Move.CLOSE, scope())) {
+        if (!awaitsAnswer() || transcript().has(Move.CLOSE, criterion(""))) {
             return Reply.SILENCE;
         }
-        List<Turn.Probe> asked = dialogue().replies().stream()
-                .filter(each -> each.move() == Move.PROBE && each.topic().startsWith(scope()))
-                .map(each -> new Turn.Probe(each.topic().substring(scope().length()), each.words()))
-                .toList();
         int limit = now.isWrappingUp() ? 0 : DesignDiscussion.PLAIN_PROBES_MAX;
-        return new Prober(AnswerType.DESIGN_DIVE.rubric(), now.level(), limit, true)
-                .next(asked, DesignDiscussion.ASKED_FOR, Optional.empty())
-                .map(probe -> Reply.about(Move.PROBE, scope() + probe.topic(), wording(probe)))
-                .orElseGet(() -> Reply.about(Move.CLOSE, scope(), "Okay. " + onward()));
+        return now.nextProbe(DesignDiscussion.ASKED_FOR, Optional.empty(), limit)
+                .map(probe -> ask(new Turn.Probe(probe.topic(), wording(probe))))
+                .orElseGet(() -> Reply.about(
+                        Move.CLOSE, criterion(""), "Okay. " + onward(Move.CLOSE).words()));
+    }
+
+    Reply ask(Turn.Probe probe) {
+        return Reply.about(Move.PROBE, criterion(probe.topic()), probe.question());
+    }
+
+    private Topic criterion(String id) {
+        return new Topic.Criterion(now.scope(), id);
     }
 
     /// Every deep dive has the same criteria, but nobody would ask about them in the same words each time.
@@ -146,7 +146,7 @@ public record DesignReplies(DesignSession now, Duration left, Optional<DrawingCh
             case "mechanism" ->
                 isGrowth
                         ? "Once you've scaled that part, how does a request get to the right machine?"
-                        : dialogue()
+                        : transcript()
                                 .vary(
                                         probe.question(),
                                         "With that in place, which parts does a request go through, and what does each one do?",
@@ -154,7 +154,7 @@ public record DesignReplies(DesignSession now, Duration left, Optional<DrawingCh
                                         "Say it happens again tomorrow. What's different for a request this time?",
                                         "Trace a request through that for me. Where does it go?");
             case "cost" ->
-                dialogue()
+                transcript()
                         .vary(
                                 probe.question(),
                                 "What's the downside?",
@@ -167,7 +167,7 @@ public record DesignReplies(DesignSession now, Duration left, Optional<DrawingCh
 
     /// A drawing that handles the peak says nothing about an idea that was only spoken.
     private Reply questionIdea() {
-        return answer(dialogue()
+        return answer(transcript()
                 .vary(
                         "Convince me. What happens when two requests do that at once, or a step fails halfway?",
                         "What's the worst case for that?"));
@@ -176,39 +176,50 @@ public record DesignReplies(DesignSession now, Duration left, Optional<DrawingCh
     private Reply checkIn(String objection) {
         if (check.isPresent()) {
             return check.get().objection().isEmpty()
-                    ? Reply.of(Move.GO_AHEAD, "Your drawing handles the peak, as long as nothing breaks. " + onward())
+                    ? onward(Move.GO_AHEAD).after("Your drawing handles the peak, as long as nothing breaks.")
                     : Reply.of(Move.CHALLENGE, check.get().objection());
         }
         Reply next = followUp(objection);
-        return next.words().isEmpty() ? answer(onward()) : next;
+        return next.words().isEmpty() ? onward(Move.ANSWER) : next;
     }
 
-    private String onward() {
+    /// Says how to go on from here.
+    private Reply onward(Move move) {
+        Reply nextQuestion = instruct(move, "next", "Go on to the next question when you're ready.");
         if (now.openInvariant().isPresent()) {
-            return "Go on to the next question when you're ready.";
+            return nextQuestion;
         }
         if (now.isWrappingUp()) {
-            return "That's all from me, so you can end the interview.";
+            return instruct(move, "end", "That's all from me, so you can end the interview.");
         }
         boolean failed = now.discussed()
                 .filter(dive -> !dive.isGrowth() && now.failed(dive))
                 .isPresent();
         return switch (now.step()) {
-            case CLARIFY -> "If you have what you need, press “I know enough,” and we'll size it first.";
-            case ESTIMATE -> "Write your math down and press “Done estimating,” and I'll go through it.";
+            case CLARIFY ->
+                instruct(move, "clarify", "If you have what you need, press “I know enough,” and we'll size it first.");
+            case ESTIMATE ->
+                instruct(move, "estimate", "Write your math down and press “Done estimating,” and I'll go through it.");
             case DESIGN ->
                 failed
-                        ? "Run it again, and let's see."
-                        : "When you're ready, move on to my questions, and we'll break something.";
+                        ? instruct(move, "run", "Run it again, and let's see.")
+                        : instruct(
+                                move,
+                                "deep-dive",
+                                "When you're ready, move on to my questions, and we'll break something.");
             case DEEP_DIVE, WRAP_UP -> {
                 if (!awaitsAnswer()) {
-                    yield "Enter your prediction and run it, or skip this one.";
+                    yield instruct(move, "predict", "Enter your prediction and run it, or skip this one.");
                 }
                 yield failed
-                        ? "Change your design and run it again, or go on to the next question."
-                        : "Go on to the next question when you're ready.";
+                        ? instruct(move, "fix", "Change your design and run it again, or go on to the next question.")
+                        : nextQuestion;
             }
         };
+    }
+
+    private static Reply instruct(Move move, String id, String words) {
+        return Reply.about(move, new Topic.Instruction(id), words);
     }
 
     private String rephrase() {
@@ -228,40 +239,18 @@ public record DesignReplies(DesignSession now, Duration left, Optional<DrawingCh
         };
     }
 
-    private Reply hint() {
-        return new DesignHints(now, check).next().orElseGet(this::offerHint);
-    }
-
-    private Reply offerHint() {
-        return new DesignHints(now, check).next().isPresent()
-                ? Reply.of(Move.OFFER_HINT, dialogue().vary("Would you like a hint?", "Do you want a hint?"))
-                : Reply.of(Move.ACKNOWLEDGE, "I'm out of hints for this part. " + onward());
-    }
-
     private Reply yourCall() {
-        return answer(dialogue()
+        return answer(transcript()
                 .vary(
                         "That's your call. What would it get you, and what would it cost?",
                         "You decide, and tell me why."));
-    }
-
-    private static Reply declined() {
-        return Reply.of(Move.ACKNOWLEDGE, "Okay, keep at it.");
     }
 
     private static Reply answer(String words) {
         return Reply.of(Move.ANSWER, words);
     }
 
-    /// The prefix of the topics of the open deep dive or invariant.
-    private String scope() {
-        return now.discussed()
-                        .map(DeepDiveQuestion::id)
-                        .or(() -> now.openInvariant().map(Invariant::topic))
-                        .orElse("") + ":";
-    }
-
-    private Dialogue dialogue() {
-        return now.transcript().dialogue();
+    private Transcript transcript() {
+        return now.transcript().all();
     }
 }

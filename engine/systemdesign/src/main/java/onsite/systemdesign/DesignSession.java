@@ -14,6 +14,10 @@ import onsite.coach.session.SessionState;
 import onsite.coach.session.TimedEvent;
 import onsite.exercise.interview.Grade;
 import onsite.exercise.interview.Level;
+import onsite.interviewer.Line;
+import onsite.interviewer.SavedLines;
+import onsite.rubrics.Turn.Probe;
+import onsite.systemdesign.compat.DesignRuleVersion;
 
 /// The current state of one interview, for pages and graders to read. [DesignEventReplayer] rebuilds it from the
 /// interview's [DesignEvent]s.
@@ -27,51 +31,39 @@ public final class DesignSession implements SessionState {
     private final ScaleParameters scale;
     private final DesignInterviewer interviewer;
     private final DesignDiscussion discussion;
-    private final DesignTranscript transcript = new DesignTranscript();
+    private final DesignTranscript transcript;
     private final WalkthroughQuiz walkthrough;
     private final WalkthroughQuiz practice;
+    private final WalkthroughQuiz noQuiz = new WalkthroughQuiz(List.of(), 0);
     private final DesignProgress progress;
-
-    /// One line of the transcript.
-    ///
-    /// @param candidate true for the candidate, false for the interviewer
-    /// @param choices suggested questions, if the candidate's was ambiguous
-    /// @param model the name of the language model whose own words these are, or empty
-    public record Line(boolean candidate, String text, Instant at, List<String> choices, String model) {
-        public Line {
-            choices = List.copyOf(choices);
-        }
-
-        public String speaker() {
-            if (candidate) {
-                return "You";
-            }
-            return model.isEmpty() ? "Interviewer" : "Interviewer (AI: " + model + ")";
-        }
-    }
 
     /// @param predicted the candidate's predictions, by metric name
     /// @param unmet a hint about a [RequestPathRequirement] that the design didn't meet, or empty
     public record DiveRun(Map<String, String> predicted, SimulationOutcome outcome, String unmet, Instant at) {}
 
-    /// @param events the first must be a [DesignEvent.Begin]
+    /// An interview of which no lines have been saved.
     public DesignSession(DesignInterview interview, List<TimedEvent<DesignEvent>> events) {
+        this(interview, events, SavedLines.NONE);
+    }
+
+    /// @param events the first must be a [DesignEvent.Begin]
+    public DesignSession(DesignInterview interview, List<TimedEvent<DesignEvent>> events, SavedLines saved) {
         this.interview = interview;
+        transcript = new DesignTranscript(saved);
         first = (DesignEvent.Begin) events.getFirst().event();
         began = events.getFirst().at();
         level = first.level().orElse(Level.SENIOR);
         scale = interview.scale(level).with(ScaleRandomizer.read(first.numbers()));
-        interviewer = new DesignInterviewer(interview, level, scale, first, transcript);
+        progress = new DesignProgress(first, began);
+        interviewer = new DesignInterviewer(interview, level, scale, progress, transcript);
         discussion = new DesignDiscussion(level);
         walkthrough = new WalkthroughQuiz(
                 interview.walkthrough().stream()
                         .filter(it -> first.walkthrough().contains(it.id()))
                         .toList(),
                 first.seed().hashCode());
-        practice = new WalkthroughQuiz(
-                first.reader() ? interview.walkthrough() : List.of(),
-                first.seed().hashCode());
-        progress = new DesignProgress(first.drawing(), began);
+        practice = new WalkthroughQuiz(interview.walkthrough(), first.seed().hashCode());
+
         new DesignEventReplayer(this, progress, interviewer, first).replay(events);
     }
 
@@ -82,13 +74,13 @@ public final class DesignSession implements SessionState {
                 .flatMap(_ -> drawn((_, _) -> {}))
                 .flatMap(it -> FallbackFaultTarget.forCache(it.architecture()))
                 .map(part -> dive.withoutCache(MetricFormat.label(part.name())))
-                .or(() -> namesTargets() ? FaultWording.of(this, dive).map(FaultWording::fitted) : Optional.empty())
+                .or(() ->
+                        interpretsDrawings() ? FaultWording.of(this, dive).map(FaultWording::fitted) : Optional.empty())
                 .orElse(dive);
     }
 
-    /// Older interviews keep the words that the candidate heard.
-    boolean namesTargets() {
-        return converses() || isRepair();
+    boolean interpretsDrawings() {
+        return rules().interpretsDrawings() || isRepair();
     }
 
     /// A sentence that names the parts that the open deep dive's fault hits.
@@ -98,7 +90,7 @@ public final class DesignSession implements SessionState {
 
     /// Empty for repairs, and for older interviews.
     public List<Invariant> invariants() {
-        return converses() ? interview.notes().invariants() : List.of();
+        return rules().asksEverything() ? interview.notes().invariants() : List.of();
     }
 
     /// The invariant that the interviewer is asking about, at the start of the wrap-up.
@@ -133,12 +125,12 @@ public final class DesignSession implements SessionState {
 
     /// The multiple-choice questions that count for the score. Only an interview without a reader has any.
     public WalkthroughQuiz walkthrough() {
-        return walkthrough;
+        return needsReader() ? noQuiz : walkthrough;
     }
 
     /// The multiple-choice questions of an interview with a reader, which decide nothing.
     public WalkthroughQuiz practice() {
-        return practice;
+        return needsReader() ? practice : noQuiz;
     }
 
     /// Whether the candidate read the worked design first, so that they get no vote.
@@ -148,7 +140,7 @@ public final class DesignSession implements SessionState {
 
     /// Whether its vote waits for a reader. False for repairs, and for interviews that predate readers.
     public boolean needsReader() {
-        return first.reader();
+        return progress.needsReader;
     }
 
     /// A run's result as a sentence or two.
@@ -217,7 +209,7 @@ public final class DesignSession implements SessionState {
 
     /// Returns the design, ready to simulate; empty if it's invalid.
     public Optional<CandidateDesign> drawn(ErrorSink mistakes) {
-        return CandidateDesign.read(progress.drawing, interview, scale, converses() || isRepair(), mistakes);
+        return CandidateDesign.read(progress.drawing, interview, scale, interpretsDrawings(), mistakes);
     }
 
     public boolean hasDrawn() {
@@ -272,16 +264,51 @@ public final class DesignSession implements SessionState {
     }
 
     public List<Line> lines() {
-        return transcript.lines();
+        return transcript.all().lines();
     }
 
     public DesignTranscript transcript() {
         return transcript;
     }
 
-    /// Whether a fix is a hint, and hints cost points. False for repairs, and for older interviews.
-    public boolean converses() {
-        return first.conversation();
+    /// Those of today, unless it's a repair, or ended in an earlier version.
+    DesignRuleVersion rules() {
+        return progress.rules;
+    }
+
+    /// Whether it began in an earlier version, and needs a [DesignEvent.Upgrade] to go on.
+    public boolean isOutdated() {
+        return !isOver() && !isRepair() && rules() != DesignRuleVersion.CURRENT;
+    }
+
+    public boolean wasUpgraded() {
+        return rules() != DesignRuleVersion.of(first.conversation());
+    }
+
+    /// Whether the strong answers wait for the reader's follow-up questions.
+    public boolean withholdsAnswers() {
+        return rules().withholdsAnswers();
+    }
+
+    /// The id of the open deep dive or invariant; empty if there is none.
+    String scope() {
+        return discussed()
+                .map(DeepDiveQuestion::id)
+                .or(() -> openInvariant().map(Invariant::topic))
+                .orElse("");
+    }
+
+    /// The phase that a message belongs to now.
+    DesignPhase phase() {
+        if (openInvariant().isPresent()) {
+            return DesignPhase.DEEP_DIVE;
+        }
+        return isWrappingUp() ? DesignPhase.WRAP_UP : progress.step;
+    }
+
+    /// The next follow-up question in the current deep dive or step.
+    Optional<Probe> nextProbe(Set<String> alsoCovered, Optional<Probe> proposed, int limit) {
+        return discussion.nextProbe(scope(), phase(), alsoCovered, proposed, limit);
     }
 
     DesignInterviewer interviewer() {

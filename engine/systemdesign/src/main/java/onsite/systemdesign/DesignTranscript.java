@@ -1,63 +1,111 @@
 package onsite.systemdesign;
 
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import onsite.interviewer.CountedHelp;
-import onsite.interviewer.Dialogue;
-import onsite.interviewer.Move;
+import onsite.interviewer.Line;
 import onsite.interviewer.Reply;
-import onsite.systemdesign.DesignSession.Line;
+import onsite.interviewer.SaidLine;
+import onsite.interviewer.SavedLines;
+import onsite.interviewer.Topic;
+import onsite.interviewer.Transcript;
 
 /// The lines of an interview, and the help in them.
+///
+/// A [DesignEvent.Talk] holds its own words. What the interviewer says about any other event is worked out once, and
+/// is [#unsaved] until the caller has stored it. From then on, the stored lines take its place.
 public final class DesignTranscript {
     private final List<Line> lines = new ArrayList<>();
-    private final List<Reply> replies = new ArrayList<>();
+    private final List<Instant> times = new ArrayList<>();
     private final List<Help> help = new ArrayList<>();
     private final CountedHelp counted = new CountedHelp();
+    private final SavedLines saved;
+    private final List<SaidLine> unsaved = new ArrayList<>();
+
+    /// The position of the event that's being replayed, and its stored lines that are still to come.
+    private int event;
+
+    private final Deque<Line> due = new ArrayDeque<>();
 
     /// @param counts whether it costs like a hint
     public record Help(String words, Instant at, boolean nudge, boolean counts) {}
 
-    DesignTranscript() {}
+    DesignTranscript(SavedLines saved) {
+        this.saved = saved;
+    }
 
-    void add(Line line) {
-        lines.add(line);
-        if (!line.candidate()) {
-            replies.add(Reply.of(Move.SPEAK, line.text()));
+    /// Replays the event at this position.
+    void during(int position, Runnable replay, Supplier<Instant> at) {
+        event = position;
+        saved.lines().stream().filter(each -> each.after() == position).forEach(each -> due.add(each.line()));
+        replay.run();
+        while (!due.isEmpty()) {
+            add(due.remove(), at.get());
         }
+    }
+
+    /// Adds what the interviewer says about the current event.
+    void say(Reply reply, Instant at) {
+        if (event >= saved.events()) {
+            add(Line.of(reply), at);
+            unsaved.add(SaidLine.plain(event, "", Line.of(reply)));
+        } else if (!due.isEmpty()) {
+            add(due.remove(), at);
+        }
+    }
+
+    void add(Line line, Instant at) {
+        lines.add(line);
+        times.add(at);
     }
 
     void add(DesignEvent.Talk talk, Instant at) {
-        DesignEvent.Speech speech = talk.speech();
+        Reply reply = talk.reply();
         if (talk.isMessage()) {
-            lines.add(new Line(true, talk.text(), at, List.of(), ""));
+            add(Line.candidate(talk.text(), reply), at);
         }
-        String words = (talk.answer() + " " + speech.words()).strip();
-        if (!words.isEmpty()) {
-            lines.add(new Line(false, words, at, List.of(), speech.words().isEmpty() ? "" : speech.model()));
-            replies.add(Reply.about(speech.move(), speech.topic(), words));
+        Line line = Line.of(reply, " ");
+        if (!line.words().isEmpty()) {
+            add(line, at);
+        } else if (!talk.isMessage()) {
+            finishSpeech();
         }
-        if (speech.help() > 0) {
-            boolean nudge = speech.help() == Reply.NUDGE;
-            help.add(new Help(speech.words(), at, nudge, counted.add(speech.help(), speech.words())));
+        if (reply.help() > 0) {
+            help.add(new Help(reply.words(), at, reply.help() == Reply.NUDGE, counted.add(reply)));
         }
     }
 
-    List<Line> lines() {
-        return List.copyOf(lines);
+    /// The interviewer heard the candidate out, and had nothing to say.
+    private void finishSpeech() {
+        all().unfinished().ifPresent(line -> lines.set(lines.size() - 1, Line.candidate(line.words())));
     }
 
-    /// The interviewer's latest line.
-    public Line latest() {
-        return lines.reversed().stream()
-                .filter(line -> !line.candidate())
-                .findFirst()
-                .orElseThrow();
+    public Transcript all() {
+        return new Transcript(lines);
     }
 
-    public Dialogue dialogue() {
-        return new Dialogue(replies);
+    /// In order.
+    public List<SaidLine> unsaved() {
+        return List.copyOf(unsaved);
+    }
+
+    /// The index of the interviewer's latest line.
+    public int latest() {
+        return IntStream.range(0, lines.size())
+                .filter(i -> !lines.get(i).byCandidate())
+                .max()
+                .orElse(0);
+    }
+
+    /// The number of lines before the interviewer's latest exchange.
+    public int countEarlier() {
+        Instant latest = times.get(latest());
+        return (int) times.stream().takeWhile(latest::isAfter).count();
     }
 
     /// In order.
@@ -65,7 +113,7 @@ public final class DesignTranscript {
         return List.copyOf(help);
     }
 
-    public boolean hasHinted(String words) {
-        return help.stream().anyMatch(each -> each.words().equals(words));
+    public boolean hasHinted(String hint) {
+        return all().has(Topic.Hint.of(hint));
     }
 }

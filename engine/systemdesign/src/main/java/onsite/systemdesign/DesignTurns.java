@@ -6,22 +6,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.stream.Collectors;
+import onsite.interviewer.Line;
 import onsite.interviewer.SmallTalk;
 import onsite.rubrics.AnswerType;
 import onsite.rubrics.Exchange;
-import onsite.rubrics.Turn;
 import onsite.rubrics.TurnRequest;
-import onsite.systemdesign.DesignEvent.Intent;
-import onsite.systemdesign.DesignEvent.ModelTurn;
-import onsite.systemdesign.DesignSession.Line;
 
-/// Asks a language model what the interviewer does next, and turns its decision into an event.
+/// Builds the request that asks a language model what the interviewer does next.
 ///
 /// The model gets the prepared questions without their answers, and private notes about the current step. It never
 /// sees the reference drawing, or a deep dive that hasn't been asked.
 public final class DesignTurns {
     /// Stands for every question that the problem itself answers.
-    public static final String STATEMENT = "the-statement";
+    static final String STATEMENT = "the-statement";
 
     private DesignTurns() {}
 
@@ -35,7 +32,7 @@ public final class DesignTurns {
     }
 
     /// The same, with the clock and the simulation's finding.
-    public static TurnRequest request(DesignReplies moment, String message) {
+    static TurnRequest request(DesignReplies moment, String message) {
         TurnRequest plain = request(moment.now(), message);
         var notes = new LinkedHashMap<>(plain.notes());
         moment.check().ifPresent(check -> notes.put("judge", check.finding()));
@@ -118,34 +115,14 @@ public final class DesignTurns {
         List<Exchange> conversation = new ArrayList<>(DesignAnswers.noteFields(now));
         List<String> asked = new ArrayList<>();
         for (Line line : now.lines()) {
-            if (line.candidate()) {
-                conversation.add(new Exchange(String.join(" ", asked), line.text()));
+            if (line.byCandidate()) {
+                conversation.add(new Exchange(String.join(" ", asked), line.words()));
                 asked.clear();
             } else {
-                asked.add(line.text());
+                asked.add(line.words());
             }
         }
         conversation.add(new Exchange(String.join(" ", asked), message));
         return conversation;
-    }
-
-    /// @param intent what the candidate meant the message to be; it only counts if the model found neither a
-    ///     question nor a claim in it
-    public static DesignEvent.Say event(DesignSession now, String text, Intent intent, Turn turn, String model) {
-        boolean asks = turn.probe().isEmpty() && (turn.isQuestion() || intent == Intent.ASK);
-        return new DesignEvent.Say(
-                text,
-                turn.facts().stream().filter(id -> !id.equals(STATEMENT)).toList(),
-                List.of(),
-                turn.facts().contains(STATEMENT) ? now.interview().problem() : "",
-                Optional.of(asks ? Intent.ASK : Intent.EXPLAIN),
-                new ModelTurn(
-                        model,
-                        turn.unknown(),
-                        turn.hint(),
-                        turn.covered().stream().sorted().toList(),
-                        turn.probe().map(Turn.Probe::topic).orElse(""),
-                        turn.probe().map(Turn.Probe::question).orElse(""),
-                        ""));
     }
 }

@@ -14,24 +14,6 @@ final class EstimateFollowUp {
 
     private EstimateFollowUp() {}
 
-    /// The one estimate that the interviewer asked for when they last named any, if it's among these.
-    static Optional<Estimate> asked(DesignSession now, List<Estimate> estimates) {
-        String question = now.lines().reversed().stream()
-                .filter(line -> !line.candidate())
-                .map(DesignSession.Line::text)
-                .filter(text ->
-                        now.interview().estimates().stream().anyMatch(each -> text.contains("“" + each.label())))
-                .findFirst()
-                .orElse("");
-        return estimates.stream()
-                .filter(each -> Pattern.compile(
-                                "(?:I (?:still|also) need|(?:you get|come to|have your number) for) “%s\\.?”(?! or)"
-                                        .formatted(Pattern.quote(each.label())))
-                        .matcher(question)
-                        .find())
-                .findFirst();
-    }
-
     /// The result in the candidate's earlier words that a reply picks, with the steps that led to it.
     static Optional<Figure> picked(String earlier, Estimate estimate, String reply) {
         List<Figure> results =

@@ -8,19 +8,18 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import onsite.interviewer.CandidateMessage;
 import onsite.interviewer.DialogueAct;
+import onsite.interviewer.Line;
 import onsite.interviewer.Move;
+import onsite.interviewer.Observation;
 import onsite.interviewer.Reply;
-import onsite.systemdesign.DesignEvent.Dictate;
+import onsite.interviewer.Topic;
 
 /// Finds estimates in the conversation, and says how it read them. It goes by units and words, and never by
 /// which reading would be right.
-public record EstimateListener(DesignSession now) {
-    /// The topic of a reply is one of these and the candidate's words, so that the next message can build on them.
-    private static final String FILED = "estimate:";
-
-    private static final String UNCLEAR = "unclear-estimate:";
+record EstimateListener(DesignSession now) {
 
     private static final String READ_BACK = "I have %s for “%s.”";
 
@@ -38,11 +37,11 @@ public record EstimateListener(DesignSession now) {
     private static final double ROUNDED = 1.1;
 
     /// @param estimates empty if the reply asks what the candidate meant
-    public record Heard(Reply reply, List<Dictate> estimates) {}
+    record Heard(Reply reply, List<Observation.Estimate> estimates) {}
 
     /// Empty if the message has no estimate, or comes in another step.
-    public Optional<Heard> hear(CandidateMessage message) {
-        if (!now.converses() || now.step() != DesignPhase.ESTIMATE || WANTS_HELP.contains(message.act())) {
+    Optional<Heard> hear(CandidateMessage message) {
+        if (now.isRepair() || now.step() != DesignPhase.ESTIMATE || WANTS_HELP.contains(message.act())) {
             return Optional.empty();
         }
         boolean asks = message.act() == DialogueAct.QUESTION;
@@ -61,7 +60,7 @@ public record EstimateListener(DesignSession now) {
                 || (asks && EstimateReasoning.results(message).stream().noneMatch(Figure::isCalculated))) {
             return Optional.empty();
         }
-        String earlier = earlier(FILED) + earlier(UNCLEAR);
+        String earlier = latest().reasoning();
         String text = buildsOn(earlier, mentions.getFirst()) ? earlier + "\nSo " + message : message;
         Set<Estimate> meant = new LinkedHashSet<>();
         for (Figure figure : answersIn(text)) {
@@ -70,7 +69,7 @@ public record EstimateListener(DesignSession now) {
                 String labels =
                         possible.stream().map(each -> "“" + each.label() + "”").collect(Collectors.joining(" or "));
                 String question = "Is %s your number for %s?".formatted(figure.value(), labels);
-                return Optional.of(new Heard(Reply.about(Move.ANSWER, UNCLEAR + text, question), List.of()));
+                return Optional.of(new Heard(reply(new Topic.Estimate(List.of(), text, true), question), List.of()));
             }
             meant.addAll(possible);
         }
@@ -89,26 +88,26 @@ public record EstimateListener(DesignSession now) {
 
     /// Handles a message that picks a result from words that were unclear, even several messages ago.
     private Optional<Heard> settle(String message) {
-        return now.transcript().dialogue().replies().reversed().stream()
-                .map(Reply::topic)
-                .filter(topic -> topic.startsWith(UNCLEAR))
-                .flatMap(topic -> settle(topic.substring(UNCLEAR.length()), message).stream())
+        return topics().filter(Topic.Estimate::unclear)
+                .flatMap(topic -> settle(topic.reasoning(), message).stream())
                 .findFirst();
     }
 
     private Optional<Heard> settle(String unclear, String message) {
         List<Estimate> named = named(now.interview().estimates(), message);
         for (Estimate estimate : named.isEmpty() ? now.interview().estimates() : named) {
-            boolean isOpen = written(estimate).isBlank() || unclear.equals(earlier(UNCLEAR));
+            boolean isOpen =
+                    written(estimate).isBlank() || (latest().unclear() && unclear.equals(latest().reasoning()));
             Optional<Figure> picked = EstimateFollowUp.picked(unclear, estimate, message)
                     .filter(figure ->
                             named.size() == 1 || estimatesFor(figure, unclear).equals(List.of(estimate)));
             if (isOpen && picked.isPresent()) {
                 String words = READ_BACK.formatted(estimate.words(picked.get().value()), estimate.label());
-                String topic = FILED + unclear + "\nSo " + picked.get().text();
+                String reasoning = unclear + "\nSo " + picked.get().text();
                 return Optional.of(new Heard(
-                        Reply.about(Move.ANSWER, topic, words + " " + next(List.of(estimate))),
-                        List.of(new Dictate(estimate.id(), picked.get().calculation()))));
+                        next(List.of(estimate), reasoning).after(words),
+                        List.of(new Observation.Estimate(
+                                estimate.id(), picked.get().calculation()))));
             }
         }
         return Optional.empty();
@@ -116,7 +115,7 @@ public record EstimateListener(DesignSession now) {
 
     /// Handles a message that only says which estimate the previous one was.
     private Optional<Heard> relabel(String message) {
-        String text = earlier(UNCLEAR) + (RELABELS.matcher(message).find() ? earlier(FILED) : "");
+        String text = latest().unclear() || RELABELS.matcher(message).find() ? latest().reasoning() : "";
         List<Estimate> named = named(fitting(EstimateReasoning.results(text)), message);
         if (named.size() != 1) {
             return Optional.empty();
@@ -141,19 +140,32 @@ public record EstimateListener(DesignSession now) {
         String words = "Okay, I moved it to “%s.” What do you get for “%s”?"
                 .formatted(to.label(), from.get().label());
         return new Heard(
-                Reply.about(Move.ANSWER, FILED + text, words),
-                List.of(new Dictate(from.get().id(), ""), new Dictate(to.id(), calculation)));
+                reply(new Topic.Estimate(List.of(from.get().id()), text, false), words),
+                List.of(new Observation.Estimate(from.get().id(), ""), new Observation.Estimate(to.id(), calculation)));
     }
 
-    /// The words that the latest reply to a message was about, if it's of this kind.
-    private String earlier(String kind) {
-        return now.transcript().dialogue().replies().reversed().stream()
-                .map(Reply::topic)
-                .filter(topic -> topic.startsWith(FILED) || topic.startsWith(UNCLEAR))
+    /// What the interviewer has said about estimates, newest first.
+    private Stream<Topic.Estimate> topics() {
+        return now.lines().reversed().stream()
+                .map(Line::topic)
+                .filter(Topic.Estimate.class::isInstance)
+                .map(Topic.Estimate.class::cast);
+    }
+
+    /// The topic of the latest reply to the candidate's reasoning.
+    private Topic.Estimate latest() {
+        return topics().filter(topic -> !topic.reasoning().isEmpty())
                 .findFirst()
-                .filter(topic -> topic.startsWith(kind))
-                .map(topic -> topic.substring(kind.length()))
-                .orElse("");
+                .orElse(new Topic.Estimate(List.of(), "", false));
+    }
+
+    /// The ids of the estimates that the interviewer is waiting for.
+    private List<String> wanted() {
+        return topics().findFirst().map(Topic.Estimate::wanted).orElse(List.of());
+    }
+
+    private static Reply reply(Topic.Estimate topic, String words) {
+        return Reply.about(Move.ANSWER, topic, words);
     }
 
     private static boolean buildsOn(String earlier, NumberMention first) {
@@ -195,7 +207,9 @@ public record EstimateListener(DesignSession now) {
                     .filter(each -> !isRecordSize && !hasCalculation(each))
                     .toList();
         }
-        Optional<List<Estimate>> asked = EstimateFollowUp.asked(now, fitting)
+        Optional<List<Estimate>> asked = fitting.stream()
+                .filter(each -> wanted().contains(each.id()))
+                .findFirst()
                 .filter(each -> each.one().bytes() == value.bytes())
                 .map(List::of);
         if (value.bytes() == 0) {
@@ -243,26 +257,32 @@ public record EstimateListener(DesignSession now) {
     }
 
     private Heard file(String text, List<Estimate> estimates) {
-        List<Dictate> filed = new ArrayList<>();
+        List<Observation.Estimate> filed = new ArrayList<>();
         List<String> sentences = new ArrayList<>();
+        List<String> lacking = new ArrayList<>();
         for (Estimate estimate : estimates) {
             EstimateReading reading = EstimateReading.ofProse(text, estimate);
             CalculationStep last = reading.steps(Map.of()).getLast();
             if (last.result().isEmpty()) {
                 sentences.add(last.trouble());
+                if (reading.lacksResult()) {
+                    lacking.add(estimate.id());
+                }
                 continue;
             }
             Quantity result = estimate.inUnit(last.result().get());
             Optional<Quantity> kept = summedUp(estimate, reading, result);
-            filed.add(new Dictate(estimate.id(), kept.isPresent() ? written(estimate) : reading.calculation()));
+            filed.add(new Observation.Estimate(
+                    estimate.id(), kept.isPresent() ? written(estimate) : reading.calculation()));
             sentences.add(READ_BACK.formatted(kept.orElse(result), estimate.label()));
         }
-        boolean isClear = filed.size() == estimates.size();
-        if (isClear) {
-            sentences.add(next(estimates));
+        String words = String.join(" ", sentences);
+        if (filed.size() == estimates.size()) {
+            return new Heard(next(estimates, text).after(words), filed);
         }
-        return new Heard(
-                Reply.about(Move.ANSWER, (isClear ? FILED : UNCLEAR) + text, String.join(" ", sentences)), filed);
+        // A question that names no estimate leaves the earlier one open.
+        List<String> wanted = filed.isEmpty() && lacking.isEmpty() ? wanted() : lacking;
+        return new Heard(reply(new Topic.Estimate(wanted, text, true), words), filed);
     }
 
     /// The result in the field, if the candidate only repeats it. Its calculation then stays.
@@ -277,12 +297,16 @@ public record EstimateListener(DesignSession now) {
                 .findFirst();
     }
 
-    private String next(List<Estimate> filed) {
+    /// Asks for the next estimate that counts.
+    private Reply next(List<Estimate> filed, String reasoning) {
         return now.interview().estimates().stream()
                 .filter(each -> each.load() || now.interview().counts(each))
                 .filter(each -> !filed.contains(each) && written(each).isBlank())
                 .findFirst()
-                .map(each -> "I still need “%s.”".formatted(each.label()))
-                .orElse("Press “Done estimating” when you're ready.");
+                .map(each -> reply(
+                        new Topic.Estimate(List.of(each.id()), reasoning, false),
+                        "I still need “%s.”".formatted(each.label())))
+                .orElse(reply(
+                        new Topic.Estimate(List.of(), reasoning, false), "Press “Done estimating” when you're ready."));
     }
 }

@@ -12,7 +12,8 @@ import java.util.stream.Stream;
 ///
 /// @param calculation as [CalculationStep] reads it; empty if there's an objection
 /// @param objection names a wrong step, or asks which of two results is meant; may be empty
-record EstimateReading(String calculation, String objection) {
+/// @param lacksResult whether the objection asks for the result
+record EstimateReading(String calculation, String objection, boolean lacksResult) {
     private static final Pattern WORD = Pattern.compile("\\p{L}+");
     private static final Pattern FORMULA_WORD =
             Pattern.compile("(?i)[ex]|" + SpokenUnits.SCALE + "|" + SpokenUnits.SIZE + "|" + SpokenUnits.TIME);
@@ -27,6 +28,10 @@ record EstimateReading(String calculation, String objection) {
     private static final Map<Input, EstimateReading> CACHE = new ConcurrentHashMap<>();
 
     private static final int CACHED_MAX = 4_096;
+
+    EstimateReading(String calculation, String objection) {
+        this(calculation, objection, false);
+    }
 
     /// @param names the results of earlier estimates
     static EstimateReading of(String text, Estimate estimate, Map<String, Quantity> names) {
@@ -81,7 +86,7 @@ record EstimateReading(String calculation, String objection) {
             List<Figure> figures = EstimateReasoning.figures(text, estimate.periods());
             List<Figure> answers = new EstimateCompletion(estimate, figures).answers();
             if (answers.isEmpty() || isUnfinished(text, answers.getLast())) {
-                return new EstimateReading("", "What does that come to for “%s”?".formatted(estimate.label()));
+                return new EstimateReading("", "What does that come to for “%s”?".formatted(estimate.label()), true);
             }
             List<String> readings = answers.stream()
                     .map(each -> estimate.words(each.value()))
@@ -107,7 +112,7 @@ record EstimateReading(String calculation, String objection) {
 
     /// Older interviews only take formulas. None of them asked for petabytes, and EB wasn't a unit yet.
     static EstimateReading in(DesignSession session, String text, Estimate estimate, Map<String, Quantity> names) {
-        if (session.converses()) {
+        if (session.rules().readsProse()) {
             return of(text, estimate, names);
         }
         return new EstimateReading(

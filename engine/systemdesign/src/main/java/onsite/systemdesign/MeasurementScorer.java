@@ -130,7 +130,7 @@ final class MeasurementScorer {
                     session.latest(),
                     Optional.of(dive));
         }
-        boolean hasOtherCause = session.namesTargets()
+        boolean hasOtherCause = session.interpretsDrawings()
                 && FaultWording.of(session, dive)
                         .filter(it -> it.isContradictedBy(outcome))
                         .isPresent();

@@ -23,8 +23,9 @@
 /// - An [Invariant] is what must never happen. A [DrawingRule] finds risks to it, and the reader gets a
 ///   [DrawingDescription].
 /// - [FaultWording] names the parts that a fault hits.
-/// - [DesignReplies] answers a message by rule, with a [DrawingCheck] and [DesignHints]. Replies are stored as
-///   words, and [DesignTranscript] counts their help.
+/// - [DesignPolicy] is this subject's part of the [onsite.interviewer.TurnLoop]. [DesignMessage] interprets a message,
+///   and [DesignReplies] answers it by rule, with a [DrawingCheck] and [DesignHints]. [DesignTranscript] has the
+///   lines, and counts their help.
 ///
 /// [DesignInterviewCatalog] loads the questions from `content/designs`. Knows nothing about HTTP, SQL or users.
 @NullMarked

@@ -1,6 +1,7 @@
 package onsite.systemdesign;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,15 +13,24 @@ import java.util.stream.IntStream;
 import onsite.coach.session.TimedEvent;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.Level;
-import onsite.rubrics.Turn;
-import onsite.systemdesign.DesignEvent.Intent;
-import onsite.systemdesign.DesignEvent.ModelTurn;
+import onsite.interviewer.CandidateMessage;
+import onsite.interviewer.Move;
+import onsite.interviewer.Reply;
+import onsite.interviewer.TurnDecision;
+import onsite.interviewer.TurnLoop;
+import onsite.interviewer.TurnResult;
+import onsite.interviewer.Utterance;
+import onsite.localmodels.models.ModelStore;
+import onsite.localmodels.questions.QuestionMatcher;
+import onsite.systemdesign.compat.MatchedMessage;
 
 /// Goes through an interview as the pages do, with real runs.
 final class Candidate {
     private static final Map<String, String> USUAL_SCALES = new ConcurrentHashMap<>();
 
     static final DesignInterviewCatalog ALL = DesignInterviewCatalog.read(Path.of("../../content"));
+
+    private static final QuestionMatcher KEYWORDS = new QuestionMatcher(new ModelStore(Path.of("target/no-models")));
 
     private final DesignInterview interview;
     private final List<TimedEvent<DesignEvent>> acts = new ArrayList<>();
@@ -106,19 +116,55 @@ final class Candidate {
     }
 
     Candidate says(String text) {
-        return does(plain(text, Intent.EXPLAIN, List.of(), List.of(), ""));
+        return takesTurn(text, "explain", TurnLoop.Model.NONE);
     }
 
-    static DesignEvent.Say plain(String text, Intent intent, List<String> facts, List<String> maybe, String reply) {
-        return new DesignEvent.Say(text, facts, maybe, reply, Optional.of(intent), ModelTurn.NONE);
+    /// Returns the interviewer's own words.
+    String talks(String text) {
+        TurnResult turn = turn(text, "", TurnLoop.Model.NONE);
+        DesignEvent.of(turn).forEach(this::does);
+        return turn.reply().words();
+    }
+
+    private Candidate takesTurn(String text, String as, TurnLoop.Model model) {
+        DesignEvent.of(turn(text, as, model)).forEach(this::does);
+        return this;
+    }
+
+    private TurnResult turn(String text, String as, TurnLoop.Model model) {
+        DesignSession session = now();
+        var policy = new DesignPolicy(
+                session,
+                Duration.ofMinutes(20),
+                KEYWORDS,
+                () -> DrawingCheck.of(session),
+                Utterance.of(text, false),
+                as);
+        return new TurnLoop(policy, model).reply();
+    }
+
+    /// Returns the reply; empty if the words have no estimate.
+    String dictates(String text) {
+        Optional<EstimateListener.Heard> heard = new EstimateListener(now()).hear(CandidateMessage.of(text));
+        heard.ifPresent(it -> {
+            does(new DesignEvent.Talk(text, true, List.of(), it.reply(), ""));
+            it.estimates().forEach(each -> does(new DesignEvent.Dictate(each.id(), each.calculation())));
+        });
+        return heard.map(it -> it.reply().words()).orElse("");
+    }
+
+    /// A message of an earlier version.
+    static DesignEvent.Say matched(
+            String text, Optional<MatchedMessage.Purpose> intent, List<String> maybe, String reply) {
+        return new DesignEvent.Say(
+                new MatchedMessage(text, List.of(), maybe, reply, intent, "", false, false, List.of(), "", ""));
     }
 
     /// Says something to an interviewer whose model replies with this JSON, in which `'` stands for `"`.
     Candidate tells(String text, String reply) {
-        Turn turn = DesignTurns.withLaterDives(DesignTurns.request(now(), text), now())
-                .check(reply.replace('\'', '"'))
-                .orElseThrow();
-        return does(DesignTurns.event(now(), text, Intent.EXPLAIN, turn, "tiny"));
+        TurnLoop.Model model = request -> new TurnDecision(
+                DesignTurns.withLaterDives(request.get(), now()).check(reply.replace('\'', '"')), "tiny", "");
+        return takesTurn(text, "explain", model);
     }
 
     Candidate skips(int dives) {
@@ -127,7 +173,9 @@ final class Candidate {
     }
 
     Candidate asks(String facts) {
-        return does(plain("?", Intent.ASK, facts.isEmpty() ? List.of() : List.of(facts.split(" ")), List.of(), ""));
+        List<String> ids = facts.isEmpty() ? List.of() : List.of(facts.split(" "));
+        Reply reply = Reply.of(Move.ANSWER, "").withFacts(ids).withAnswer(DesignMessage.answers(now(), ids));
+        return does(new DesignEvent.Talk("?", false, List.of(), reply, ""));
     }
 
     Candidate estimates(String id, String text) {
@@ -180,7 +228,7 @@ final class Candidate {
     }
 
     String heard() {
-        return now().lines().getLast().text();
+        return now().lines().getLast().words();
     }
 
     /// In an interview whose hints cost points.

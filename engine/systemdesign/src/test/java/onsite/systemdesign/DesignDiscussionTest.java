@@ -8,8 +8,7 @@ import java.util.Optional;
 import onsite.rubrics.Answer;
 import onsite.rubrics.Exchange;
 import onsite.rubrics.Turn;
-import onsite.systemdesign.DesignEvent.Intent;
-import onsite.systemdesign.DesignEvent.ModelTurn;
+import onsite.systemdesign.compat.MatchedMessage;
 import org.junit.jupiter.api.Test;
 
 /// What the interviewer makes of the candidate's words, and which of them reach the reader.
@@ -33,8 +32,8 @@ class DesignDiscussionTest {
     }
 
     @Test
-    void noMenuFollowsAMenu() {
-        var unclear = Candidate.plain("Peak?", Intent.ASK, List.of(), List.of("peak"), "");
+    void noMenuFollowedAMenuInAnOlderInterview() {
+        var unclear = Candidate.matched("Peak?", Optional.of(MatchedMessage.Purpose.ASK), List.of("peak"), "");
         assertThat(candidate.does(unclear).heard()).isEqualTo("Do you mean this?");
         assertThat(candidate.does(unclear).heard())
                 .isEqualTo("I'm not sure what you're asking. Tell me what you'd assume, and go on.");
@@ -42,7 +41,7 @@ class DesignDiscussionTest {
 
     @Test
     void anOlderMessageGetsNoQuestionThatNobodyAsked() {
-        var old = new DesignEvent.Say(BLOCKS, List.of(), List.of(), "", Optional.empty(), ModelTurn.NONE);
+        var old = Candidate.matched(BLOCKS, Optional.empty(), List.of(), "");
         assertThat(draws().goes(DesignPhase.DEEP_DIVE).does(old).heard()).isEqualTo("Noted. Go on.");
     }
 
@@ -134,10 +133,10 @@ class DesignDiscussionTest {
         draws().goes(DesignPhase.DEEP_DIVE).skips(3);
         for (String question : List.of("Who hands them out?", "Why blocks?", "How do you know?")) {
             assertThat(candidate.tells(BLOCKS, probe("fix", question)).heard()).isEqualTo(question);
-            assertThat(candidate.now().lines().getLast().speaker()).isEqualTo("Interviewer (AI: tiny)");
+            assertThat(candidate.now().lines().getLast().label()).isEqualTo("Interviewer (AI: tiny)");
         }
         assertThat(candidate.tells(BLOCKS, probe("fix", "And then?")).heard()).isNotEqualTo("And then?");
-        assertThat(candidate.now().lines().getLast().speaker()).isEqualTo("Interviewer");
+        assertThat(candidate.now().lines().getLast().label()).isEqualTo("Interviewer");
     }
 
     @Test

@@ -7,11 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import onsite.interviewer.CandidateMessage;
 import onsite.interviewer.Move;
 import onsite.interviewer.Reply;
 import onsite.rubrics.AnswerType;
-import onsite.systemdesign.DesignEvent.Speech;
 import onsite.systemdesign.DesignEvent.Talk;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,19 +21,13 @@ class DesignRepliesTest {
           links: {kind: database, machines: 1}
         """;
 
-    private static String say(Candidate candidate, String text) {
-        CandidateMessage message = CandidateMessage.of(text);
-        DesignSession now = candidate.now();
-        Optional<DrawingCheck> check = Optional.of(now)
-                .filter(it -> DesignReplies.needsCheck(it, message.act()))
-                .map(DrawingCheck::of);
-        Reply reply = new DesignReplies(now, Duration.ofMinutes(20), check).reply(message, "");
-        candidate.does(new Talk(text, message.explains(), List.of(), "", Speech.of(reply, ""), ""));
-        return reply.words();
-    }
-
     private static Talk nudge(String words) {
-        return new Talk("Hmm.", false, List.of(), "", new Speech(Move.SPEAK, "", words, Reply.NUDGE, "tiny"), "");
+        return new Talk(
+                "Hmm.",
+                false,
+                List.of(),
+                Reply.of(Move.SPEAK, words).withHelp(Reply.NUDGE).by("tiny"),
+                "");
     }
 
     private static Candidate withReference(Candidate candidate) {
@@ -50,8 +42,8 @@ class DesignRepliesTest {
     void doneOverAnOverloadedDrawingNamesThePart() {
         Candidate candidate =
                 new Candidate("url-shortener").conversing().prepares().draws(SMALL);
-        assertThat(say(candidate, "I'd put the links in one table.")).isEmpty();
-        assertThat(say(candidate, "I think that's it.")).contains("is the bottleneck. What would you change?");
+        assertThat(candidate.talks("I'd put the links in one table.")).isEmpty();
+        assertThat(candidate.talks("I think that's it.")).contains("is the bottleneck. What would you change?");
     }
 
     @Test
@@ -65,8 +57,8 @@ class DesignRepliesTest {
         Candidate candidate =
                 withReference(new Candidate("payment-processing").conversing()).does(run);
         assertThat(candidate.heard()).contains("what would you change?").doesNotContain(fix);
-        assertThat(say(candidate, "I'm stuck.")).isEqualTo("Would you like a hint?");
-        assertThat(say(candidate, "Yes, please.")).contains(fix);
+        assertThat(candidate.talks("I'm stuck.")).isEqualTo("Would you like a hint?");
+        assertThat(candidate.talks("Yes, please.")).contains(fix);
         assertThat(candidate.does(new DesignEvent.Withdraw()).now().transcript().help())
                 .singleElement()
                 .matches(DesignTranscript.Help::counts);
@@ -108,8 +100,8 @@ class DesignRepliesTest {
         List<String> questions = new ArrayList<>();
         for (String dive : List.of("dead-cache", "celebrity", "growth", "retries")) {
             candidate.does(failed(dive));
-            questions.add(say(candidate, "I'd add more machines to the database."));
-            questions.add(say(candidate, "Each of them takes a share of the load."));
+            questions.add(candidate.talks("I'd add more machines to the database."));
+            questions.add(candidate.talks("Each of them takes a share of the load."));
         }
         assertThat(questions).doesNotHaveDuplicates().allMatch(each -> each.contains("?"));
     }
@@ -161,6 +153,6 @@ class DesignRepliesTest {
         Candidate candidate =
                 new Candidate("url-shortener").conversing().prepares().draws(drawing);
         candidate.does(new DesignEvent.Note("POST /links", "")).goes(DesignPhase.DEEP_DIVE);
-        return candidate.now().lines().stream().anyMatch(line -> line.text().contains("haven't given me both"));
+        return candidate.now().lines().stream().anyMatch(line -> line.words().contains("haven't given me both"));
     }
 }

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.coach.session.TimedEvent;
+import onsite.systemdesign.compat.MatchedMessage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -93,7 +94,8 @@ class DesignSessionTest {
 
     @Test
     void aFollowUpQuestionComesOnce() {
-        var said = Candidate.plain("We add replicas.", DesignEvent.Intent.EXPLAIN, List.of(), List.of(), "How many?");
+        var said = Candidate.matched(
+                "We add replicas.", Optional.of(MatchedMessage.Purpose.EXPLAIN), List.of(), "How many?");
         assertThat(candidate.does(said).heard()).isEqualTo("How many?");
         assertThat(candidate.does(said).heard()).isEqualTo("Noted. Go on.");
     }
@@ -144,7 +146,7 @@ class DesignSessionTest {
         assertThat(candidate.now().answer(dive)).isEqualTo("Random codes never collide.");
         assertThat(candidate.says("There are so many.").heard()).isEqualTo("What does that cost you?");
         assertThat(candidate.says("Nothing.").heard()).isEqualTo("Noted. Go on.");
-        assertThat(candidate.now().lines()).noneMatch(line -> line.text().contains(dive.strong()));
+        assertThat(candidate.now().lines()).noneMatch(line -> line.words().contains(dive.strong()));
     }
 
     @ParameterizedTest

@@ -2,10 +2,6 @@ package onsite.systemdesign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
-import onsite.interviewer.CandidateMessage;
-import onsite.systemdesign.DesignEvent.Speech;
-import onsite.systemdesign.DesignEvent.Talk;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -18,20 +14,11 @@ class EstimateFollowUpTest {
     private final Candidate candidate =
             new Candidate("news-feed", "people=600000000 feeds=30").conversing().goes(DesignPhase.ESTIMATE);
 
-    private String say(String text) {
-        var heard = new EstimateListener(candidate.now())
-                .hear(CandidateMessage.of(text))
-                .orElseThrow();
-        candidate.does(new Talk(text, true, List.of(), "", Speech.of(heard.reply(), ""), ""));
-        heard.estimates().forEach(candidate::does);
-        return heard.reply().words();
-    }
-
     @Test
     void aLateChoiceKeepsTheEarlierCalculation() {
-        assertThat(say(STORAGE)).isEqualTo("Do you mean 220 TB or 660 TB?");
-        assertThat(say(LOAD)).endsWith("I still need “Storage for 5 years.”");
-        assertThat(say("220 TB before replication.")).startsWith("I have 220 TB for “Storage");
+        assertThat(candidate.dictates(STORAGE)).isEqualTo("Do you mean 220 TB or 660 TB?");
+        assertThat(candidate.dictates(LOAD)).endsWith("I still need “Storage for 5 years.”");
+        assertThat(candidate.dictates("220 TB before replication.")).startsWith("I have 220 TB for “Storage");
         assertThat(candidate.now().estimates().get("storage")).contains("120 GB");
         assertThat(candidate.now().didGroundwork()).isTrue();
     }
@@ -47,15 +34,15 @@ class EstimateFollowUpTest {
         "660 TB with three copies, 660"
     })
     void aShortReplyPicksOneResult(String reply, String terabytes) {
-        assertThat(say(STORAGE)).startsWith("Do you mean");
-        assertThat(say(reply)).startsWith("I have " + terabytes + " TB for “Storage");
+        assertThat(candidate.dictates(STORAGE)).startsWith("Do you mean");
+        assertThat(candidate.dictates(reply)).startsWith("I have " + terabytes + " TB for “Storage");
         assertThat(candidate.now().estimates().get("storage")).contains("120 GB");
     }
 
     @ParameterizedTest
     @CsvSource({"About 200 TB., 200 TB for “Storage", "The cache is about 960 GB., 960 GB for “Cache"})
     void aNumberAnswersTheQuestionUnlessItNamesAnotherEstimate(String reply, String filed) {
-        assertThat(say(LOAD)).endsWith("I still need “Storage for 5 years.”");
-        assertThat(say(reply)).startsWith("I have " + filed);
+        assertThat(candidate.dictates(LOAD)).endsWith("I still need “Storage for 5 years.”");
+        assertThat(candidate.dictates(reply)).startsWith("I have " + filed);
     }
 }

@@ -4,11 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SplittableRandom;
-import onsite.interviewer.CandidateMessage;
-import onsite.systemdesign.DesignEvent.Speech;
-import onsite.systemdesign.DesignEvent.Talk;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,15 +24,6 @@ class EstimateReadingTest {
         CalculationStep last =
                 EstimateReading.of(text, estimate, Map.of()).steps(Map.of()).getLast();
         return last.result().map(estimate::words).orElse(last.trouble());
-    }
-
-    private String say(String text) {
-        Optional<EstimateListener.Heard> heard = new EstimateListener(candidate.now()).hear(CandidateMessage.of(text));
-        heard.ifPresent(it -> {
-            candidate.does(new Talk(text, true, List.of(), "", Speech.of(it.reply(), ""), ""));
-            it.estimates().forEach(candidate::does);
-        });
-        return heard.map(it -> it.reply().words()).orElse("");
     }
 
     @ParameterizedTest
@@ -129,12 +116,15 @@ class EstimateReadingTest {
 
     @Test
     void estimatesInTheConversationEarnTheirPoints() {
-        assertThat(say("For payments, 10M a day over ~100k seconds is 100/s")).startsWith("I have 100/s for");
-        assertThat(say("Times 5 is about 500 payments a second.")).startsWith("I have 500/s for “Payments at peak.”");
-        assertThat(say("500 times 4 is 2000 requests a second.")).startsWith("I have 2,000/s for “Requests at peak.”");
-        assertThat(say("10M * 2KB = 20GB/day, ~7TB a year, so 50TB for 7 years"))
+        assertThat(candidate.dictates("For payments, 10M a day over ~100k seconds is 100/s"))
+                .startsWith("I have 100/s for");
+        assertThat(candidate.dictates("Times 5 is about 500 payments a second."))
+                .startsWith("I have 500/s for “Payments at peak.”");
+        assertThat(candidate.dictates("500 times 4 is 2000 requests a second."))
+                .startsWith("I have 2,000/s for “Requests at peak.”");
+        assertThat(candidate.dictates("10M * 2KB = 20GB/day, ~7TB a year, so 50TB for 7 years"))
                 .startsWith("I have 50 TB for “Storage");
-        assertThat(say("So that's 2000 requests a second.")).startsWith("I have 2,000/s");
+        assertThat(candidate.dictates("So that's 2000 requests a second.")).startsWith("I have 2,000/s");
         assertThat(candidate.ends().points()).isEqualTo(3);
     }
 
@@ -147,15 +137,15 @@ class EstimateReadingTest {
             20 GB a day, 7 TB a year, so 50 TB, or 3x that with replication | 50 TB for “Storage for 7 years.”
             """)
     void theConversationReadsLikeAField(String text, String expected) {
-        assertThat(say(text)).startsWith("I have " + expected + " I still need");
+        assertThat(candidate.dictates(text)).startsWith("I have " + expected + " I still need");
     }
 
     @Test
     void theCandidateSettlesWhatWasUnclear() {
-        assertThat(say(RATE + ", or maybe 900 TPS")).isEqualTo("Do you mean 500/s or 900/s?");
+        assertThat(candidate.dictates(RATE + ", or maybe 900 TPS")).isEqualTo("Do you mean 500/s or 900/s?");
         assertThat(candidate.now().estimates()).isEmpty();
-        assertThat(say("500")).startsWith("I have 500/s for “Requests at peak.”");
-        assertThat(say("That's only the payments.")).contains("moved it to “Payments at peak.”");
+        assertThat(candidate.dictates("500")).startsWith("I have 500/s for “Requests at peak.”");
+        assertThat(candidate.dictates("That's only the payments.")).contains("moved it to “Payments at peak.”");
         assertThat(candidate.now().estimates()).containsEntry("requests", "");
     }
 
@@ -168,18 +158,19 @@ class EstimateReadingTest {
                         "Give me one second.",
                         "I'd use 3 replicas.",
                         "Peak is five times the average."))
-                .allSatisfy(text -> assertThat(say(text)).isEmpty());
+                .allSatisfy(text -> assertThat(candidate.dictates(text)).isEmpty());
     }
 
     @Test
     void aGuessAmongOtherNumbersIsStillAGuess() {
-        assertThat(say("With 10M a day, I'd guess 3000 requests a second.")).startsWith("I have 3,000/s");
+        assertThat(candidate.dictates("With 10M a day, I'd guess 3000 requests a second."))
+                .startsWith("I have 3,000/s");
         assertThat(candidate.ends().points()).isZero();
     }
 
     @Test
     void takingBackAMessageTakesBackItsEstimate() {
-        assertThat(say(RATE)).startsWith("I have 500/s");
+        assertThat(candidate.dictates(RATE)).startsWith("I have 500/s");
         assertThat(candidate.does(new DesignEvent.Withdraw()).now().estimates()).isEmpty();
     }
 

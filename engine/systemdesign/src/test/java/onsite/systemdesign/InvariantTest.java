@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import onsite.exercise.interview.Grade;
 import onsite.exercise.interview.Level;
 import onsite.interviewer.Move;
+import onsite.interviewer.Reply;
 import onsite.rubrics.Answer;
 import onsite.rubrics.AnswerType;
 import onsite.rubrics.Finding;
@@ -51,7 +52,7 @@ class InvariantTest {
 
     private Candidate replies(String text, String model) {
         return candidate.does(new DesignEvent.Talk(
-                text, true, List.of(), "", new DesignEvent.Speech(Move.SPEAK, "", model, 0, "tiny"), ""));
+                text, true, List.of(), Reply.of(Move.SPEAK, model).by("tiny"), ""));
     }
 
     /// The reader finds every criterion, except in the answer with this title.
@@ -183,7 +184,7 @@ class InvariantTest {
                 .goes(DesignPhase.WRAP_UP)
                 .skips(interview.notes().invariants().size())
                 .now();
-        assertThat(now.lines()).anyMatch(line -> line.text().contains(risk));
+        assertThat(now.lines()).anyMatch(line -> line.words().contains(risk));
         assertThat(DesignAnswers.of(now)).anyMatch(answer -> answer.context().contains(risk));
     }
 }

@@ -68,7 +68,7 @@ class WalkthroughQuizTest {
     @Test
     void aWrongAnswerHearsWhatGoesWrongAndCannotBeTakenBack() {
         Candidate candidate = drawn().chooses(false);
-        assertThat(candidate.now().lines()).anyMatch(line -> line.text().startsWith("A click only has the code"));
+        assertThat(candidate.now().lines()).anyMatch(line -> line.words().startsWith("A click only has the code"));
         candidate.does(new DesignEvent.Choose("shard", "x", true));
         assertThat(candidate.now().walkthrough().right()).isZero();
     }

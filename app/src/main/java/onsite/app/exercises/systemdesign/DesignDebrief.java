@@ -88,7 +88,7 @@ public record DesignDebrief(
         Optional<RoundState> round = DesignSessionType.round(user, over.mockRound());
         Optional<ReadingView> pending = shared.words()
                 .or(() -> round.flatMap(it -> sharedReading(user, it)))
-                .filter(it -> over.converses() && it.hidesAnswers());
+                .filter(it -> over.withholdsAnswers() && it.hidesAnswers());
         boolean hides = pending.isPresent();
         Optional<String> fix = !hides && needsRepair(over, marks)
                 ? Optional.of(dive.map(DeepDiveQuestion::id).orElse(""))
@@ -222,8 +222,7 @@ public record DesignDebrief(
         String nudge = help.counts() ? "Nudge, counted as a hint" : "Nudge, free";
         String hint = help.counts() ? "Hint" : "Hint, free";
         String kind = help.nudge() ? nudge : hint;
-        return HumanFormat.clock(Duration.between(over.began(), help.at())) + " · "
-                + (over.converses() ? kind : "Hint");
+        return HumanFormat.clock(Duration.between(over.began(), help.at())) + " · " + (over.isRepair() ? "Hint" : kind);
     }
 
     private static List<Link> links(DesignSession over, LessonProgress lessons) {

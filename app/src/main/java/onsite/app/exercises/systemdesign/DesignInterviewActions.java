@@ -168,7 +168,7 @@ record DesignInterviewActions(AppContext app, SerialTaskRunner simulations) {
         SimulationOutcome outcome =
                 simulations.inTurn(() -> dive.map(trial::run).orElseGet(trial::peak));
         String id = dive.map(DeepDiveQuestion::id).orElse("");
-        String unmet = now.converses() ? drawing.question(dive) : drawing.hint(dive);
+        String unmet = now.isRepair() ? drawing.hint(dive) : drawing.question(dive);
         return Optional.of(withNewTalk(session).append(new DesignEvent.Run(id, outcome, unmet, predicted)));
     }
 

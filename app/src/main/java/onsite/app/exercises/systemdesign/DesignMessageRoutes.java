@@ -16,6 +16,7 @@ import onsite.app.platform.store.SerialTaskRunner;
 import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.HttpErrors;
 import onsite.coach.session.TimedEvent;
+import onsite.interviewer.Line;
 import onsite.systemdesign.DesignEvent;
 import onsite.systemdesign.DesignSession;
 
@@ -42,7 +43,7 @@ record DesignMessageRoutes(AppContext app, SerialTaskRunner simulations) {
         Session<DesignEvent, DesignSession> latest = session.reloaded();
         boolean repeated = latest.state().lines().stream()
                 .skip(session.state().lines().size())
-                .anyMatch(line -> line.candidate() && line.text().equals(text));
+                .anyMatch(line -> line.byCandidate() && line.words().equals(text));
         if (!repeated && !latest.state().isOver()) {
             append(latest, events);
         }
@@ -57,9 +58,9 @@ record DesignMessageRoutes(AppContext app, SerialTaskRunner simulations) {
 
     /// @param line the message's index in the transcript
     private static void checkCorrectable(Session<DesignEvent, DesignSession> session, String line) {
-        List<DesignSession.Line> lines = session.state().lines();
+        List<Line> lines = session.state().lines();
         OptionalInt latest = IntStream.range(0, lines.size())
-                .filter(i -> lines.get(i).candidate())
+                .filter(i -> lines.get(i).byCandidate())
                 .max();
         boolean movedOn = session.events().reversed().stream()
                 .map(TimedEvent::event)

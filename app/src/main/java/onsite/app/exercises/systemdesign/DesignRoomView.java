@@ -7,12 +7,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import onsite.app.platform.compat.RuleVersion;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.modelclient.StoredRemark;
 import onsite.app.platform.session.Session;
 import onsite.app.platform.web.PageDraft;
 import onsite.exercise.interview.RoundOutline;
 import onsite.exercise.interview.RoundType;
+import onsite.interviewer.Line;
 import onsite.interviewer.Move;
 import onsite.systemdesign.CalculationStep;
 import onsite.systemdesign.DeepDiveQuestion;
@@ -96,7 +98,7 @@ public record DesignRoomView(
     }
 
     public boolean offersHint() {
-        return now().transcript().dialogue().pending().move() == Move.OFFER_HINT;
+        return now().transcript().all().pending().move() == Move.OFFER_HINT;
     }
 
     public long usedSeconds() {
@@ -121,14 +123,16 @@ public record DesignRoomView(
     }
 
     /// The collapsed chat history beside the diagram: everything before the latest exchange.
-    public List<DesignSession.Line> earlier() {
-        List<DesignSession.Line> lines = now().lines();
-        return now().step() == DesignPhase.DESIGN
-                ? lines.stream()
-                        .takeWhile(it ->
-                                it.at().isBefore(now().transcript().latest().at()))
-                        .toList()
-                : List.of();
+    public List<Line> earlier() {
+        return now().lines()
+                .subList(
+                        0,
+                        now().step() == DesignPhase.DESIGN ? now().transcript().countEarlier() : 0);
+    }
+
+    /// Tells the candidate that the rules have changed since the interview began; empty if they haven't.
+    public String notice() {
+        return now().wasUpgraded() ? RuleVersion.NOTICE : "";
     }
 
     /// Each step's time budget, from the round outline where it has one.
@@ -183,14 +187,15 @@ public record DesignRoomView(
                 .isPresent();
     }
 
-    /// The CSS classes of a line. The latest one stands out, unless the desk has it as its heading.
-    public String style(DesignSession.Line line) {
-        if (line.candidate()) {
+    /// The CSS classes of the line at this index. The latest one stands out, unless the desk has it as its heading.
+    public String style(int index) {
+        Line line = now().lines().get(index);
+        if (line.byCandidate()) {
             return "me";
         }
         boolean standsOut =
-                line.equals(now().transcript().latest()) && !line.text().equals(heading());
-        return ((line.model().isEmpty() ? "" : "by-model") + (standsOut ? " latest" : "")).strip();
+                index == now().transcript().latest() && !line.words().equals(heading());
+        return ((line.byModel() ? "by-model" : "") + (standsOut ? " latest" : "")).strip();
     }
 
     private String heading() {

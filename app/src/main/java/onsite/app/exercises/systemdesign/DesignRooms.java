@@ -60,8 +60,7 @@ public final class DesignRooms implements RoomAnswerSource {
             return new Snapshot(
                     DesignTurns.request(now, ""),
                     now.lines().stream()
-                            .map(line -> (line.candidate() ? "Candidate" : line.speaker()) + ": "
-                                    + (line.text() + " " + String.join(" ", line.choices())).strip())
+                            .map(line -> (line.byCandidate() ? "Candidate" : line.label()) + ": " + line.words())
                             .toList(),
                     new DesignRoomText(room).text(),
                     now.mockRound(),

@@ -7,7 +7,9 @@ import io.javalin.http.Context;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
+import onsite.app.platform.compat.TopicEncoding;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.modelclient.StoredRemark;
@@ -18,17 +20,23 @@ import onsite.app.platform.session.Session;
 import onsite.app.platform.session.SessionRunner;
 import onsite.app.platform.session.SessionStore;
 import onsite.app.platform.session.SessionType;
+import onsite.app.platform.session.SessionType.GuessStep;
+import onsite.app.platform.session.SessionType.StartPage;
 import onsite.app.platform.store.JournalEntryKind;
 import onsite.app.platform.store.SerialTaskRunner;
 import onsite.app.platform.store.SessionId;
+import onsite.app.platform.text.RecordJson;
 import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.app.platform.web.RequestGuard;
 import onsite.coach.mock.Scorecard;
+import onsite.coach.session.TimedEvent;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.ExerciseInfo;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.Level;
+import onsite.interviewer.SavedLines;
+import onsite.interviewer.Topic;
 import onsite.systemdesign.DesignEvent;
 import onsite.systemdesign.DesignEvent.Begin;
 import onsite.systemdesign.DesignInterview;
@@ -36,7 +44,6 @@ import onsite.systemdesign.DesignSession;
 import onsite.systemdesign.ScaleParameters;
 import onsite.systemdesign.ScaleRandomizer;
 import onsite.systemdesign.SimulationOutcome;
-import onsite.systemdesign.WalkthroughQuiz;
 
 /// Starts a system design interview, and shows its room and its debrief.
 record DesignSessionType(AppContext app, Function<Slug, DesignInterview> interviews, SerialTaskRunner simulations)
@@ -48,7 +55,9 @@ record DesignSessionType(AppContext app, Function<Slug, DesignInterview> intervi
             .with(
                     SimulationOutcome.class,
                     DesignSessionType::outcome,
-                    outcome -> JSON.valueToTree(outcome).toString());
+                    outcome -> JSON.valueToTree(outcome).toString())
+            .withJson(Topic.class)
+            .upgrading(fields -> TopicEncoding.inDesign(fields, RecordJson::write));
 
     private static SimulationOutcome outcome(String json) {
         try {
@@ -66,16 +75,20 @@ record DesignSessionType(AppContext app, Function<Slug, DesignInterview> intervi
     static SessionStore.Format<DesignEvent, DesignSession> format(
             ExerciseId exercise, Function<Slug, DesignInterview> interviews) {
         Slug slug = exercise.slug();
+        BiFunction<List<TimedEvent<DesignEvent>>, SavedLines, Optional<DesignSession>> replay =
+                (events, saved) -> events.getFirst().event() instanceof Begin begin
+                                && begin.design().equals(slug.text())
+                        ? Optional.of(new DesignSession(interviews.apply(slug), events, saved))
+                        : Optional.empty();
         return new SessionStore.Format<>(
                 exercise,
                 JournalEntryKind.DESIGN_INTERVIEW,
                 CODEC,
-                events -> events.getFirst().event() instanceof Begin begin
-                                && begin.design().equals(slug.text())
-                        ? Optional.of(new DesignSession(interviews.apply(slug), events))
-                        : Optional.empty(),
+                events -> replay.apply(events, SavedLines.NONE),
                 DesignDebrief::scoreOf,
-                DesignDrafts::asEvents);
+                DesignDrafts::asEvents,
+                Optional.of(new SessionStore.Narration<>(
+                        replay, state -> state.transcript().unsaved())));
     }
 
     @Override
@@ -110,9 +123,7 @@ record DesignSessionType(AppContext app, Function<Slug, DesignInterview> intervi
                 .map(DesignSession::scale);
         long seed = app.random().nextLong();
         String numbers = ScaleRandomizer.text(ScaleRandomizer.draw(interview, level, last, seed));
-        List<String> questions = interview.walkthrough().stream()
-                .map(WalkthroughQuiz.Question::id)
-                .toList();
+
         String slug = interview.slug().text();
         LessonProgress lessons = app.lessons(user);
         boolean hasReadFirst = sessions.all().noneMatch(each -> each.state().isOver())
@@ -121,26 +132,18 @@ record DesignSessionType(AppContext app, Function<Slug, DesignInterview> intervi
                         .filter(lessons::hasOpened)
                         .isPresent();
         return round -> {
-            // A round that predates readers still relies on the multiple-choice questions.
-            boolean reader = round(user, round)
-                    .filter(it -> !it.plan().rules().hasReaders())
-                    .isEmpty();
-            boolean converses = round(user, round)
-                    .filter(it -> !it.plan().rules().converses())
-                    .isEmpty();
-            List<String> graded = reader ? List.of() : questions;
             var begin = new Begin(
                     slug,
                     Optional.of(level),
                     numbers,
                     String.valueOf(seed),
                     true,
-                    graded,
+                    List.of(),
                     round,
                     "",
                     "",
-                    reader,
-                    converses);
+                    true,
+                    true);
             return hasReadFirst ? List.of(begin, new DesignEvent.Rehearse()) : List.of(begin);
         };
     }

@@ -108,11 +108,11 @@ public record DiagramEditorView(
 
     /// The requirements. Meeting them is part of the question, so a hint only appears once the interviewer gives it.
     public List<Requirement> needs() {
-        boolean free = (now.hasRun() && !now.converses()) || now.isRepair();
+
         List<Requirement> all = new ArrayList<>();
         for (RequestPathRequirement need : now.interview().needs()) {
             boolean met = drawing.filter(it -> !it.unmet().contains(need)).isPresent();
-            boolean hinted = free || now.transcript().hasHinted(need.hint());
+            boolean hinted = now.isRepair() || now.transcript().hasHinted(need.hint());
             all.add(new Requirement(need.says(), met, hinted && !met && drawing.isPresent() ? need.hint() : ""));
         }
         return all;

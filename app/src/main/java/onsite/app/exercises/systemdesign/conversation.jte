@@ -10,7 +10,7 @@
       <summary>Earlier messages</summary>
       <div class="stack">
         @for(var line : earlier)
-        <p class="${line.candidate() ? "me" : null}"><b>${line.speaker()}</b> ${line.text()}</p>
+        <p class="${line.byCandidate() ? "me" : null}"><b>${line.label()}</b> ${line.words()}</p>
         @endfor
       </div>
     </details>
@@ -18,10 +18,10 @@
     !{int turn = earlier.size();}
     @for(var line : now.lines().subList(earlier.size(), now.lines().size()))
     !{turn++;}
-    !{String style = view.style(line);}
-    <div class="${style.isEmpty() ? null : style}" id="${line.candidate() ? "said" : "reply"}-${turn - 1}">
-      <b>${line.speaker()}</b>
-      <div class="prose"><p>${line.text()}</p></div>
+    !{String style = view.style(turn - 1);}
+    <div class="${style.isEmpty() ? null : style}" id="${line.byCandidate() ? "said" : "reply"}-${turn - 1}">
+      <b>${line.label()}</b>
+      <div class="prose"><p>${line.words()}</p></div>
     </div>
     @for(var remark : view.remarks())
     @if(remark.turn() == turn)
@@ -32,10 +32,13 @@
     @endif
     @endfor
     @endfor
+    @if(!view.notice().isEmpty())
+    <p class="hint-line" id="new-rules">${view.notice()}</p>
+    @endif
     @if(!view.failure().isEmpty())
     <p class="hint-line">${view.failure()} The interview goes on with the built-in interviewer.</p>
     @endif
-    @if(now.lines().getLast().candidate())
+    @if(now.lines().getLast().byCandidate())
     <p class="hint-line" id="listening">The interviewer is listening.</p>
     @endif
     @if(view.offersHint())

@@ -53,5 +53,5 @@
     <pre class="value" tabindex="0" role="group" aria-label="Reference design"><code>${view.reference().text()}</code></pre>`)
   @endif
   @template.platform.rounds.fold(title = "The conversation", id = "conversation", content = @`
-    <div class="lines">@for(var line : view.over().lines())<p class="${line.candidate() ? "me" : null}"><b>${line.speaker()}</b> ${line.text()}</p>@endfor</div>`)
+    <div class="lines">@for(var line : view.over().lines())<p class="${line.byCandidate() ? "me" : null}"><b>${line.label()}</b> ${line.words()}</p>@endfor</div>`)
 `)

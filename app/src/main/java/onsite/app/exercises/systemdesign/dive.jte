@@ -63,4 +63,4 @@
     <button>Wrap up</button>
   </form>
 </div>
-@if(now.converses() && now.needsReader())<p class="hint-line">Questions that you skip with time left count as unanswered.</p>@endif
+@if(now.needsReader())<p class="hint-line">Questions that you skip with time left count as unanswered.</p>@endif

@@ -6,7 +6,7 @@
     <p class="hint-line">
       Start from the interviewer's numbers, and show your math: <code>20M users × 10/day ÷ 86,400</code>
     </p>
-    @if(now.converses())
+    @if(!now.isRepair())
     <p class="hint-line">Or talk the interviewer through it.</p>
     @endif
   </div>

@@ -8,15 +8,17 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import onsite.app.platform.rounds.MockEvent;
 import onsite.app.platform.rounds.RoundExerciseState;
-import onsite.app.platform.rounds.RoundExerciseState.Costs;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.Routes;
 import onsite.exercise.InterviewerNotes.Question;
 import onsite.interviewer.CandidateMessage;
 import onsite.interviewer.ComplexityClaim;
+import onsite.interviewer.Costs;
 import onsite.interviewer.DialogueAct;
-import onsite.interviewer.Move;
+import onsite.interviewer.Topic;
+import onsite.interviewer.Utterance;
+import onsite.interviewer.WorkMessage;
 
 /// Routes for the candidate's messages to the interviewer: questions, explanations, approaches and answers.
 final class CandidateMessageRoutes implements Routes {
@@ -73,7 +75,7 @@ final class CandidateMessageRoutes implements Routes {
         CandidateMessage message = CandidateMessage.of(MockFormFields.required(context, "text", "a question"));
         return switch (MockFormFields.text(context, "as")) {
             case "" -> message;
-            case "ask" -> message.act() == DialogueAct.STATEMENT ? message.as(DialogueAct.QUESTION) : message;
+            case "ask" -> message.asQuestion();
             case "explain" -> message.as(DialogueAct.STATEMENT);
             default ->
                 throw HttpErrors.unprocessable("Unknown kind of message", "The field 'as' must be ask or explain.");
@@ -105,25 +107,18 @@ final class CandidateMessageRoutes implements Routes {
     }
 
     /// The page calls this now and then, so that the interviewer can speak up. Responds with 204 if it didn't.
+    /// The field `quiet` says that the candidate has stopped speaking.
     private static void observe(MockUserContext mock, Context context) {
         RoundState round = mock.round(context);
         Optional<RoundExerciseState> item = round.current();
         if (!round.ended()
                 && item.isPresent()
-                && interject(new RoundExerciseRequest(context, mock, round, item.get()))) {
+                && new InterviewerTurn(new RoundExerciseRequest(context, mock, round, item.get()))
+                        .interject(context.formParam("quiet") != null)) {
             context.redirect(round.address(), HttpStatus.SEE_OTHER);
         } else {
             context.status(HttpStatus.NO_CONTENT);
         }
-    }
-
-    /// The field `quiet` says that the candidate has stopped speaking.
-    private static boolean interject(RoundExerciseRequest request) {
-        if (request.mock().brief(request.round(), request.item()).isPresent()) {
-            return new InterviewerTurn(request).interject();
-        }
-        return request.mock().question(request.item()).isPresent()
-                && new QuestionTurn(request).interject(request.context().formParam("quiet") != null);
     }
 
     /// A sender with the field `talk` also takes part in a behavioral round's introduction and closing.
@@ -131,7 +126,7 @@ final class CandidateMessageRoutes implements Routes {
     /// With the field `notes`, the text comes from the page's box, whose content is saved as the notes. It stays
     /// there until the answer is stored, because the round may end while a model thinks.
     private static void answer(RoundExerciseRequest request) {
-        var turn = new QuestionTurn(request);
+        request.question();
         Context context = request.context();
         checkLimit(request);
         String text = context.formParam("aloud") == null
@@ -147,17 +142,17 @@ final class CandidateMessageRoutes implements Routes {
             boolean listening = request.item()
                     .reply(seq)
                     .spoken()
-                    .filter(it -> it.move() == Move.LISTEN)
+                    .filter(it -> it.topic() instanceof Topic.Unfinished)
                     .isPresent();
             request.add(new MockEvent.Withdrawn(request.index(), seq));
-            new QuestionTurn(request.reloaded()).hear(text, listening, follows);
+            new InterviewerTurn(request.reloaded()).hear(Utterance.of(text, listening), follows);
             return;
         }
         boolean fromNotes = context.formParam("notes") != null && !spoken;
         if (fromNotes) {
             request.add(new MockEvent.Notes(request.index(), text));
         }
-        turn.hear(text, spoken, follows);
+        new InterviewerTurn(request).hear(Utterance.of(text, spoken), follows);
         if (fromNotes) {
             emptyBox(request, text);
         }
@@ -199,15 +194,9 @@ final class CandidateMessageRoutes implements Routes {
         Costs space = MockFormFields.text(context, "space").isEmpty() ? Costs.NONE : MockFormFields.space(request);
         Costs costs = time.updatedBy(space);
         String text = MockFormFields.text(context, "text");
-        new InterviewerTurn(request)
-                .replyTo(
-                        new CandidateMessage(
-                                text,
-                                DialogueAct.STATEMENT,
-                                !text.isBlank(),
-                                new ComplexityClaim(costs.time(), costs.space(), "")),
-                        costs,
-                        !text.isBlank());
+        var wording = new CandidateMessage(
+                text, DialogueAct.STATEMENT, !text.isBlank(), new ComplexityClaim(costs.time(), costs.space(), ""));
+        new InterviewerTurn(request).replyTo(new WorkMessage(wording, costs, !text.isBlank()));
     }
 
     private static void complexity(RoundExerciseRequest request) {
@@ -215,7 +204,7 @@ final class CandidateMessageRoutes implements Routes {
         if (request.mock().brief(request.round(), request.item()).isPresent()
                 && request.item().approach().isPresent()) {
             new InterviewerTurn(request)
-                    .replyTo(CandidateMessage.of("My code takes " + costs.sentence()), costs, false);
+                    .replyTo(new WorkMessage(CandidateMessage.of("My code takes " + costs.sentence()), costs, false));
         } else {
             request.add(new MockEvent.Complexity(request.index(), costs));
         }

@@ -8,15 +8,21 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import onsite.app.platform.context.Workspace;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundScorer;
 import onsite.app.platform.rounds.RoundState;
+import onsite.app.platform.store.CodeSnapshots;
 import onsite.app.platform.store.Draft;
 import onsite.app.platform.store.StoredSubmission;
 import onsite.exercise.Judgement;
+import onsite.exercise.Language;
 import onsite.exercise.Submission;
 import onsite.exercise.Verdict;
+import onsite.interviewer.Brief;
 import onsite.interviewer.WorkCheck;
 
 /// The candidate's drafts and submissions for one exercise of a round, and what the judge makes of them.
@@ -46,6 +52,16 @@ record CandidateWork(MockUserContext mock, RoundState round, RoundExerciseState 
     /// For each stage after the first, the sequence number of the event that its beginning follows.
     List<Integer> stageChanges() {
         return workspace().map(it -> seqsAt(it.stageChanges())).orElse(List.of());
+    }
+
+    /// Finds a fact or a hint, which may belong to an earlier stage.
+    <T> Optional<T> find(Function<Brief, Map<Integer, T>> part, int number) {
+        Stream<Brief> earlier = IntStream.rangeClosed(1, stageChanges().size())
+                .boxed()
+                .flatMap(stage -> mock.brief(round, item, stage).stream());
+        return Stream.concat(mock.brief(round, item).stream(), earlier)
+                .flatMap(brief -> Stream.ofNullable(part.apply(brief).get(number)))
+                .findFirst();
     }
 
     /// For each moment, the sequence number of the exercise's latest event by then, or 0.
@@ -159,6 +175,20 @@ record CandidateWork(MockUserContext mock, RoundState round, RoundExerciseState 
                 .map(Workspace::text)
                 .or(() -> current().map(code -> String.join("\n", code.files().values())))
                 .orElse("");
+    }
+
+    CodeSnapshots.Code snapshot() {
+        if (mock.ownPage(item).isEmpty()) {
+            return current()
+                    .map(code -> new CodeSnapshots.Code(code.language().id(), new TreeMap<>(code.files())))
+                    .orElse(CodeSnapshots.Code.UNTOUCHED);
+        }
+        String text = text();
+        String language =
+                workspace().flatMap(Workspace::language).map(Language::id).orElse("");
+        return text.isEmpty()
+                ? CodeSnapshots.Code.UNTOUCHED
+                : new CodeSnapshots.Code(language, new TreeMap<>(Map.of("", text)));
     }
 
     /// Has the current code judged.

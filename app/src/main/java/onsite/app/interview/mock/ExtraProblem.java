@@ -24,7 +24,7 @@ record ExtraProblem(MockUserContext mock, RoundState round) {
     boolean isOffered() {
         if (round.ended()
                 || round.plan().type() != RoundType.CODING
-                || !round.plan().rules().converses()) {
+                || round.plan().shared()) {
             return false;
         }
         List<RoundExerciseState> problems = problems();
@@ -34,7 +34,7 @@ record ExtraProblem(MockUserContext mock, RoundState round) {
         return problems.stream().allMatch(each -> mock.sessions().accepted(each).isPresent())
                 && (mock.hasInterviewer(round)
                         || InterviewConversation.of(mock, round, round.items().getLast())
-                                .dialogue()
+                                .transcript()
                                 .has(Move.CLOSE));
     }
 

@@ -18,7 +18,7 @@ public record HelpView(String at, String label, Html words) {
         RoundExerciseState item = conversation.item();
         var all = new TreeMap<Integer, HelpView>();
         for (ConversationLine line : conversation.lines()) {
-            if (line.move() == Move.HINT) {
+            if (line.line().move() == Move.HINT) {
                 all.put(line.seq(), new HelpView(HumanFormat.clock(item.at(line.seq())), "Hint", line.text()));
             }
         }
@@ -26,9 +26,9 @@ public record HelpView(String at, String label, Html words) {
             if (reply.help() > 0) {
                 String kind = reply.help() == Reply.NUDGE ? "Nudge" : "Part of the answer";
                 String label = item.countedHelp().contains(seq) ? kind + ", counted as a hint" : kind + ", free";
-                ConversationLine.stored(seq, reply)
-                        .ifPresent(line ->
-                                all.put(seq, new HelpView(HumanFormat.clock(item.at(seq)), label, line.text())));
+                Html words =
+                        ConversationLine.reply(seq, reply.said().orElseThrow()).text();
+                all.put(seq, new HelpView(HumanFormat.clock(item.at(seq)), label, words));
             }
         });
         return List.copyOf(all.values());

@@ -19,7 +19,7 @@ import onsite.rubrics.TurnRequest;
 public record InterviewSnapshot(
         int item, Optional<TurnRequest> request, List<Message> lines, String starters, Optional<String> entrance) {
     /// @param candidate whether the candidate said it, and not the interviewer
-    /// @param text what the page shows, with the choices of a menu as a list; may be Markdown
+    /// @param text what the page shows; may be Markdown
     public record Message(boolean candidate, String text) {}
 
     public InterviewSnapshot {
@@ -32,9 +32,10 @@ public record InterviewSnapshot(
         return round.current()
                 .map(item -> new InterviewSnapshot(
                         item.index(),
-                        new TurnRequests(mock, round, item).after(""),
+                        new Situations(mock, round, item).request(),
                         InterviewConversation.of(mock, round, item).lines().stream()
-                                .map(InterviewSnapshot::message)
+                                .map(line ->
+                                        new Message(line.mine(), line.line().words()))
                                 .toList(),
                         CodingView.of(mock, round, item)
                                 .map(InterviewSnapshot::starters)
@@ -74,13 +75,6 @@ public record InterviewSnapshot(
                 .map(code -> "Starter code in " + code.label() + ":\n"
                         + code.starter().strip())
                 .collect(Collectors.joining("\n\n"));
-    }
-
-    private static Message message(ConversationLine line) {
-        String choices = line.choices().stream()
-                .map(choice -> "\n- " + choice.question())
-                .collect(Collectors.joining());
-        return new Message(line.mine(), line.words() + choices);
     }
 
     public static boolean offersExtra(MockContext mocks, UserContext user, RoundState round) {

@@ -8,6 +8,7 @@ import onsite.app.platform.store.Draft;
 import onsite.coach.session.ScoreRow;
 import onsite.exercise.InterviewerNotes;
 import onsite.exercise.interview.Rubric;
+import onsite.interviewer.Intent;
 
 /// The view model of the interviewer's page.
 ///
@@ -46,7 +47,7 @@ public record InterviewerView(
         /// The candidate's messages that matched no prepared question.
         public List<String> typed() {
             return item.asked().stream()
-                    .filter(it -> it.index().isEmpty() && it.intent() != RoundExerciseState.Intent.ANSWER)
+                    .filter(it -> it.index().isEmpty() && it.intent() != Intent.ANSWER)
                     .filter(it -> item.reply(it.seq()).facts().isEmpty()
                             || !it.intent().asks())
                     .map(RoundExerciseState.Asked::text)

@@ -7,16 +7,17 @@ import onsite.localmodels.questions.StatementSentenceAnswers;
 
 /// The view model of the box in which the candidate talks to an interviewer who has a script.
 public record MessageBoxView(Brief brief, RoundExerciseState item) {
+    public record Suggestion(int number, String question) {}
+
     public boolean hasHintsLeft() {
         return brief.nextHint(item::hasHint).isPresent();
     }
 
     /// The prepared questions that the candidate hasn't asked yet.
-    public List<ConversationLine.Choice> suggestions() {
+    public List<Suggestion> suggestions() {
         return brief.facts().entrySet().stream()
                 .filter(fact -> !StatementSentenceAnswers.isQuote(fact.getKey()) && !item.hasAsked(fact.getKey()))
-                .map(fact -> new ConversationLine.Choice(
-                        fact.getKey(), fact.getValue().question()))
+                .map(fact -> new Suggestion(fact.getKey(), fact.getValue().question()))
                 .toList();
     }
 

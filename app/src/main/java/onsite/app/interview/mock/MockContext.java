@@ -61,15 +61,28 @@ public record MockContext(
         return new MockUserContext(this, user, sessions.of(user));
     }
 
-    /// Stores the results of a person's finished rounds, and the decisions of their finished loops.
+    /// Stores the results and lines of a person's rounds, and the decisions of their finished loops.
     public void keepResults(PersonId person) {
         MockSessionService theirs = sessions.of(person);
-        theirs.keepResults();
+        List<RoundState> rounds = theirs.all();
+        rounds.forEach(theirs.results()::keep);
         for (InterviewLoopState loop : theirs.loops(Integer.MAX_VALUE)) {
             List<RoundState> ended =
                     theirs.rounds(loop).stream().filter(RoundState::ended).toList();
             if (ended.size() == loop.loop().rounds().size()) {
                 new FinishedLoop(new MockUserContext(this, app.user(person), theirs), loop, ended).keep();
+            }
+        }
+        rounds.stream().filter(round -> !round.plan().shared()).forEach(round -> keepLines(person, round));
+    }
+
+    /// Converts the conversations that nobody has opened since an upgrade or an import.
+    private void keepLines(PersonId person, RoundState round) {
+        var mock = new MockUserContext(this, app.user(person), sessions.of(person));
+        for (RoundExerciseState item : round.items()) {
+            var keeper = new TranscriptKeeper(mock, round, item);
+            if (!keeper.hasSaved() && (round.ended() || item.index() <= round.item())) {
+                keeper.lines();
             }
         }
     }

@@ -8,7 +8,6 @@ import java.util.function.BiPredicate;
 import java.util.function.Function;
 import onsite.app.platform.rounds.MockEvent;
 import onsite.app.platform.rounds.RoundExerciseState;
-import onsite.app.platform.rounds.RoundExerciseState.Costs;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.HttpErrors;
@@ -23,6 +22,7 @@ import onsite.exercise.interview.Rubric.Criterion;
 import onsite.exercise.text.HumanFormat;
 import onsite.interviewer.ComplexityClaim;
 import onsite.interviewer.ComplexityGoal;
+import onsite.interviewer.Costs;
 import org.jspecify.annotations.Nullable;
 
 /// Reads and validates the fields of mock interview forms.

@@ -184,24 +184,28 @@ public record MockSessionService(
         return before.isPresent() ? begin(loop, anew, true) : begin(loop, number);
     }
 
-    void add(RoundState round, MockEvent event) {
+    /// Returns the event's sequence number.
+    int add(RoundState round, MockEvent event) {
         if (!(event instanceof MockEvent.Notes)) {
             answerDrafts().record(round.id());
         }
-        append(round.id(), event);
+        int seq = append(round.id(), event);
         if (round.ended() || event instanceof MockEvent.Ended) {
             round(round.id()).ifPresent(results()::keep);
         }
         changed(round);
+        return seq;
     }
 
-    /// Stores the results that are due.
-    void keepResults() {
-        log().startingWith(Kind.ROUND).forEach(events -> RoundState.of(events).ifPresent(results()::keep));
+    /// Oldest first.
+    List<RoundState> all() {
+        return log().startingWith(Kind.ROUND).stream()
+                .flatMap(events -> RoundState.of(events).stream())
+                .toList();
     }
 
-    private void append(SessionId session, MockEvent event) {
-        MockEventCodec.append(log(), session, event, clock.instant());
+    private int append(SessionId session, MockEvent event) {
+        return MockEventCodec.append(log(), session, event, clock.instant());
     }
 
     /// Notifies the loop's viewers of a change, such as a new verdict.

@@ -91,11 +91,8 @@ record MockUserContext(MockContext mocks, UserContext user, MockSessionService s
         return brief(item, stage, workspace(round, item).flatMap(Workspace::language));
     }
 
-    /// In rounds of earlier versions, only coding problems have a script.
     private Optional<Brief> brief(RoundExerciseState item, int stage, Optional<Language> language) {
-        if (!item.isProblem() && !item.rules().converses()) {
-            return Optional.empty();
-        }
+
         return mocks.formats()
                 .script(item.plan())
                 .flatMap(

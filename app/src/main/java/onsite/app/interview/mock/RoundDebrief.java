@@ -95,7 +95,7 @@ public record RoundDebrief(MockUserContext mock, RoundState round, RoundResult r
 
     public List<HelpView> help() {
         return round.gradedItems().stream()
-                .filter(item -> item.rules().converses())
+                .filter(item -> item.rules().countsHelp())
                 .flatMap(item -> HelpView.of(InterviewConversation.of(mock, round, item)).stream())
                 .toList();
     }
@@ -191,7 +191,7 @@ public record RoundDebrief(MockUserContext mock, RoundState round, RoundResult r
                 rows.add(extra(item));
             } else if (score != null && round.gradedItems().size() == 1) {
                 // An interview on its own page reports one total.
-                boolean isTotal = item.result().isPresent() && item.rules().converses();
+                boolean isTotal = item.result().isPresent() && item.rules().wantsExplanations();
                 rows.addAll(
                         isTotal
                                 ? List.of(new ScoreRow(item.plan().type().label(), score.points(), score.most(), ""))
@@ -231,7 +231,7 @@ public record RoundDebrief(MockUserContext mock, RoundState round, RoundResult r
         String notes = item.answers().isEmpty()
                 ? (words == 0 ? "You took no notes." : "Your notes have " + HumanFormat.count(words, "word") + ".")
                 : (words == 0 ? "You answered out loud." : "You wrote " + HumanFormat.count(words, "word") + ".");
-        if (item.rules().converses() && !item.exercise().is(ExerciseId.QUESTION)) {
+        if (item.rules().wantsExplanations() && !item.exercise().is(ExerciseId.QUESTION)) {
             notes = "You didn't submit anything.";
         }
         boolean reached = item.index() == round.item() || !item.millisByStage().isEmpty();

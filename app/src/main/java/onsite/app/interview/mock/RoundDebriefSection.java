@@ -58,7 +58,7 @@ public record RoundDebriefSection(
                         && score.isEmpty()
                         && (item.index() == 0 || !item.written().isBlank()),
                 mock.question(item).isPresent()
-                        && item.rules().converses()
+                        && item.rules().withholdsAnswers()
                         && round.interviewer().isEmpty()
                         && new RoundDebrief(mock, round, result).reading().hidesAnswers());
     }

@@ -4,19 +4,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import onsite.app.interview.mock.ConversationLine.Role;
 import onsite.app.platform.answers.QuestionAnswers;
 import onsite.app.platform.rounds.FollowUpAnswers;
 import onsite.app.platform.rounds.RoundExerciseState;
-import onsite.app.platform.rounds.RoundExerciseState.Intent;
 import onsite.app.platform.rounds.RoundState;
 import onsite.exercise.ComplexityClass;
 import onsite.exercise.Problem;
 import onsite.exercise.text.HumanFormat;
 import onsite.interviewer.Brief;
-import onsite.interviewer.Reply;
+import onsite.interviewer.Intent;
+import onsite.interviewer.Line;
+import onsite.interviewer.Transcript;
 import onsite.rubrics.Answer;
 import onsite.rubrics.AnswerType;
 import onsite.rubrics.Exchange;
@@ -34,7 +33,7 @@ record RoundExerciseAnswer(MockUserContext mock, RoundState round, RoundExercise
     }
 
     private Optional<Answer> answer() {
-        if (!item.isProblem() && item.rules().converses()) {
+        if (!item.isProblem() && item.rules().wantsExplanations()) {
             Optional<Brief> brief = mock.brief(round, item);
             if (brief.isPresent()) {
                 return Optional.of(explanation(brief.get()));
@@ -68,7 +67,7 @@ record RoundExerciseAnswer(MockUserContext mock, RoundState round, RoundExercise
     /// A model counts its own help, so the reader counts it again.
     private Optional<Answer> independence() {
         InterviewConversation whole = InterviewConversation.of(mock, round, item);
-        if (!item.rules().converses() || whole.lines().stream().noneMatch(ConversationLine::byModel)) {
+        if (!item.rules().countsHelp() || whole.lines().stream().noneMatch(ConversationLine::byModel)) {
             return Optional.empty();
         }
         return mock.brief(round, item)
@@ -77,7 +76,7 @@ record RoundExerciseAnswer(MockUserContext mock, RoundState round, RoundExercise
                         mock.name(item) + ": the help you got",
                         brief.statement(),
                         Map.of(),
-                        whole.exchanges(_ -> true, "")));
+                        whole.transcript().exchanges("")));
     }
 
     private Answer approach(Problem problem) {
@@ -86,8 +85,7 @@ record RoundExerciseAnswer(MockUserContext mock, RoundState round, RoundExercise
         Exchange first = conversation.getFirst();
         conversation.set(
                 0, new Exchange(("How would you solve it?\n" + first.interviewer()).strip(), first.candidate()));
-        Optional<Exchange> followUp = followUp();
-        followUp.ifPresent(conversation::add);
+
         boolean hasFollowUp = item.asked().stream().anyMatch(each -> each.intent() == Intent.FOLLOW_UP);
         return new Answer(
                         AnswerType.APPROACH,
@@ -96,18 +94,6 @@ record RoundExerciseAnswer(MockUserContext mock, RoundState round, RoundExercise
                         Map.of(),
                         conversation)
                 .withCode(mock.submitted(item).or(() -> mock.draft(round, item)).orElse(""));
-    }
-
-    /// In a round of an earlier version, whatever the candidate said after stating the complexity, with its question.
-    private Optional<Exchange> followUp() {
-        String replies = item.asked().stream()
-                .filter(each -> each.intent() == Intent.FOLLOW_UP)
-                .map(RoundExerciseState.Asked::text)
-                .collect(Collectors.joining("\n"));
-        return InterviewConversation.of(mock, round, item).lines().stream()
-                .filter(line -> line.id().equals("follow-up") && !replies.isBlank())
-                .map(line -> new Exchange(line.words().replaceFirst("^Thanks\\. ", ""), replies))
-                .findFirst();
     }
 
     /// Without this, a reader would hold the form's short list of complexities against the candidate.
@@ -121,19 +107,17 @@ record RoundExerciseAnswer(MockUserContext mock, RoundState round, RoundExercise
     ///
     /// @param unsent what the candidate typed after the last line
     private List<Exchange> conversation(String unsent) {
-        InterviewConversation whole = InterviewConversation.of(mock, round, item);
-        List<Exchange> all = whole.exchanges(line -> line.role() != Role.ASIDE, unsent);
-        long messages = whole.lines().stream()
-                .filter(line -> line.mine() && line.role() != Role.ASIDE)
-                .count();
+        Transcript whole = InterviewConversation.of(mock, round, item).transcript();
+        List<Exchange> all = whole.withoutAsides().exchanges(unsent);
         if (!unsent.isBlank()) {
             return all;
         }
+        long messages =
+                whole.withoutAsides().lines().stream().filter(Line::byCandidate).count();
         List<Exchange> answered =
                 new ArrayList<>(all.stream().limit(Math.max(1, messages)).toList());
-        Reply last = whole.dialogue().pending();
-        boolean isOpen =
-                all.size() > answered.size() && all.getLast().interviewer().contains(last.words());
+        Line last = whole.pending();
+        boolean isOpen = messages > 0 && !whole.hasAnsweredPending();
         if (isOpen && new FollowUpAnswers(item).isOwed(last.move())) {
             answered.add(Exchange.ignored(last.words()));
         }

@@ -4,17 +4,13 @@ import io.javalin.http.Context;
 import io.javalin.http.Handler;
 import io.javalin.http.HttpStatus;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
-import onsite.app.platform.modelclient.ModelCooldown;
-import onsite.app.platform.modelclient.TurnDecision;
 import onsite.app.platform.rounds.MockEvent;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundState;
-import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.HttpErrors;
 import onsite.exercise.Problem;
+import onsite.exercise.interview.Question;
 import onsite.interviewer.Brief;
-import onsite.rubrics.TurnRequest;
 
 /// A request that changes one exercise of a running round, from the candidate or a loop's interviewer.
 record RoundExerciseRequest(Context context, MockUserContext mock, RoundState round, RoundExerciseState item) {
@@ -60,26 +56,6 @@ record RoundExerciseRequest(Context context, MockUserContext mock, RoundState ro
         return new RoundExerciseRequest(context, mock, now, item(now, index()));
     }
 
-    /// Has a model decide about the candidate's message, if there is one. Blocks until it replies.
-    TurnDecision decide(String message) {
-        return decide(
-                message,
-                () -> new TurnRequests(mock, round, item).after(message).orElseThrow());
-    }
-
-    TurnDecision decide(String message, Supplier<TurnRequest> request) {
-        boolean resting = isModelResting() && FormParams.field(context, "turn").isEmpty();
-        return message.isBlank() || resting
-                ? TurnDecision.PLAIN
-                : TurnDecision.of(context, mock.app().ownModel(), request);
-    }
-
-    private boolean isModelResting() {
-        return ModelCooldown.isActive(item.replies().entrySet().stream()
-                .filter(each -> !each.getValue().failure().isEmpty())
-                .map(each -> item.used().minus(item.at(each.getKey()))));
-    }
-
     Brief brief() {
         return mock.brief(round, item)
                 .orElseThrow(() -> HttpErrors.conflict(
@@ -89,5 +65,11 @@ record RoundExerciseRequest(Context context, MockUserContext mock, RoundState ro
     Problem problem() {
         return mock.problem(item)
                 .orElseThrow(() -> HttpErrors.conflict("No code", "This exercise has no code, or no longer exists."));
+    }
+
+    Question question() {
+        return mock.question(item)
+                .orElseThrow(() ->
+                        HttpErrors.conflict("No question", "This exercise isn't a question, or no longer exists."));
     }
 }

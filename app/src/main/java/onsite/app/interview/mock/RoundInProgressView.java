@@ -64,7 +64,7 @@ public record RoundInProgressView(
                 .filter(it -> !round.isExtra(it.item()))
                 .filter(it -> !it.isListening()
                         && new FollowUpAnswers(it.item())
-                                .isOwed(it.dialogue().pending().move()))
+                                .isOwed(it.transcript().pending().move()))
                 .isPresent();
     }
 

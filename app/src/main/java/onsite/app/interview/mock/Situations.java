@@ -1,94 +1,126 @@
 package onsite.app.interview.mock;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import onsite.app.platform.answers.QuestionAnswers;
+import onsite.app.platform.roundformats.ClarifyingQuestions;
 import onsite.app.platform.rounds.RoundExerciseState;
-import onsite.app.platform.rounds.RoundExerciseState.Costs;
 import onsite.app.platform.rounds.RoundState;
+import onsite.career.story.Story;
+import onsite.exercise.interview.Question;
+import onsite.exercise.interview.RoundType;
 import onsite.exercise.text.HumanFormat;
 import onsite.interviewer.Brief;
-import onsite.interviewer.ModelInterviewer;
+import onsite.interviewer.FactAnswers;
+import onsite.interviewer.Narrator;
+import onsite.interviewer.QuestionPolicy;
+import onsite.interviewer.QuestionSituation;
 import onsite.interviewer.Situation;
-import onsite.interviewer.WorkCheck;
-import onsite.localmodels.questions.StatementSentenceAnswers;
+import onsite.interviewer.Transcript;
+import onsite.interviewer.Utterance;
+import onsite.interviewer.WorkPolicy;
+import onsite.rubrics.Turn.Probe;
 import onsite.rubrics.TurnRequest;
-import org.jspecify.annotations.Nullable;
 
 /// Describes one exercise of a round to the interviewer.
-final class Situations {
+record Situations(MockUserContext mock, RoundState round, RoundExerciseState item) {
     private static final int CODE_MAX = 12_000;
 
-    private final Brief brief;
-    private final CandidateWork work;
-    private final InterviewConversation conversation;
-    private @Nullable WorkCheck checked;
+    /// After this, the interviewer says that it's still reading.
+    private static final Duration JUDGE_PATIENCE = Duration.ofSeconds(3);
 
-    Situations(MockUserContext mock, RoundState round, RoundExerciseState item, Brief brief) {
-        this.brief = brief;
-        this.work = new CandidateWork(mock, round, item);
-        this.conversation = InterviewConversation.of(mock, round, item);
-    }
-
-    CandidateWork work() {
-        return work;
-    }
-
-    InterviewConversation conversation() {
-        return conversation;
-    }
-
-    /// @param plan whether the candidate's new message describes one
-    /// @param claimed in that message
-    /// @param patience how long the interviewer may wait for the judge, once
-    Situation after(boolean plan, Costs claimed, Duration patience) {
-        RoundState round = work.round();
-        RoundExerciseState item = work.item();
-        Costs costs = item.stated().updatedBy(claimed);
+    Situation ofWork(Brief brief) {
+        var work = new CandidateWork(mock, round, item);
         var progress = new Situation.Progress(
-                plan || item.hasPlanBefore(Integer.MAX_VALUE),
-                costs.statedTime(),
-                costs.statedSpace(),
+                item.approach().isPresent(),
+                item.hasPlanBefore(Integer.MAX_VALUE),
+                item.stated(),
                 work.hasStarted(),
                 work.isLastStage(),
                 work.isSolved(),
                 brief.nextHint(item::hasHint).isPresent());
-        Duration left = Duration.ofMinutes(round.plan().minutes())
-                .minus(round.used(work.mock().app().now()));
+        var draft = new Situation.Draft(
+                () -> HumanFormat.truncate(work.text(), CODE_MAX) + lastRun(),
+                () -> work.check(Duration.ZERO),
+                () -> work.check(JUDGE_PATIENCE));
         return new Situation(
-                brief,
-                conversation.dialogue(),
-                progress,
-                left,
-                InterviewConversation.onward(round, item),
-                () -> check(patience));
+                brief, transcript(round, item), progress, left(), Narrator.onward(round.hasAnother(item)), draft);
     }
 
-    private WorkCheck check(Duration patience) {
-        if (checked == null) {
-            checked = work.check(patience);
-        }
-        return checked;
-    }
-
-    /// A model reads the statement itself, so it needs no quotes from it.
-    ///
-    /// @param message the candidate's new one; may be empty
-    TurnRequest request(Situation now, String message) {
-        return new ModelInterviewer(now)
-                .request(
-                        number -> !StatementSentenceAnswers.isQuote(number),
-                        HumanFormat.truncate(work.text(), CODE_MAX) + lastRun(),
-                        conversation.exchanges(_ -> true, message));
+    FactAnswers facts(Brief brief) {
+        return ClarifyingQuestions.answers(mock.app().understanding(), brief);
     }
 
     /// So that a model doesn't ask for a run that has just happened.
     private String lastRun() {
-        if (work.item().plan().traced()) {
+        if (item.plan().traced()) {
             return "";
         }
-        return work.item().runs().reversed().stream()
+        return item.runs().reversed().stream()
                 .findFirst()
-                .flatMap(run -> work.mock().sessions().scores().judgement(run.id()))
+                .flatMap(run -> mock.sessions().scores().judgement(run.id()))
                 .map(judgement -> "\nThe latest run of their own tests: " + judgement.label())
                 .orElse("");
+    }
+
+    QuestionSituation ofQuestion(Question question) {
+        var asked = new QuestionSituation.Question(
+                question.asks() + question.code().map(code -> "\n\n" + code).orElse(""),
+                QuestionAnswers.type(question),
+                question.followUps(),
+                !question.round().isTechnical() || question.round() == RoundType.PROJECT,
+                item.plan().type() == RoundType.BEHAVIORAL
+                        && item.index() + 1 == round.items().size());
+        List<String> earlierStories = round.items().subList(0, item.index()).stream()
+                .filter(each -> mock.question(each).filter(Story::isAskedFor).isPresent())
+                .map(RoundExerciseState::written)
+                .toList();
+        return new QuestionSituation(
+                asked,
+                mock.level(round),
+                transcript(round, item),
+                item.covered().collect(Collectors.toSet()),
+                left(),
+                earlierStories,
+                this::probesInLoop,
+                round.hasAnother(item),
+                mock.hasInterviewer(round));
+    }
+
+    private List<Probe> probesInLoop() {
+        List<RoundState> rounds = round.plan()
+                .loop()
+                .flatMap(mock.sessions()::loop)
+                .map(mock.sessions()::rounds)
+                .orElse(List.of(round));
+        List<Probe> probes = new ArrayList<>();
+        for (RoundState each : rounds) {
+            each.items().stream()
+                    .filter(other -> !other.answers().isEmpty())
+                    .forEach(other -> probes.addAll(QuestionSituation.probesIn(transcript(each, other))));
+        }
+        return probes;
+    }
+
+    /// What a model sees of the exercise as it stands: never reference code, and nothing about a later stage.
+    ///
+    /// @return empty unless the exercise has a script or is a question
+    Optional<TurnRequest> request() {
+        return mock.brief(round, item)
+                .map(brief -> WorkPolicy.snapshot(ofWork(brief), facts(brief)))
+                .or(() -> mock.question(item)
+                        .map(question -> new QuestionPolicy(ofQuestion(question), Utterance.PAUSE, true).request()));
+    }
+
+    private Transcript transcript(RoundState of, RoundExerciseState exercise) {
+        return InterviewConversation.of(mock, of, exercise).transcript();
+    }
+
+    private Duration left() {
+        return Duration.ofMinutes(round.plan().minutes())
+                .minus(round.used(mock.app().now()));
     }
 }

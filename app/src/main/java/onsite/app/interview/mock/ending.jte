@@ -14,7 +14,7 @@
   <p>You can undo this for one minute.</p>
   @else
   <p class="notice warn">If you end it now, this round gets no vote, because there isn't enough to grade yet.
-    @if(view.round().plan().rules().converses() && !view.round().plan().picked())
+    @if(!view.round().plan().picked())
     Unless it's only practice, Progress counts it as a round you didn't pass.
     @endif</p>
   @endif

@@ -19,13 +19,6 @@
     <div class="${line.mine() ? "me" : line.equals(conversation.latest()) ? (line.byModel() ? "latest by-model" : "latest") : line.byModel() ? "by-model" : null}" id="${line.id()}" tabindex="-1">
       <b>${line.speaker()}</b>
       <div class="prose">${line.text()}</div>
-      @for(var choice : conversation.choicesOf(line))
-      <form method="post" action="${view.address()}/ask" data-parts="talk-log clarify" data-focus="answer-${choice.number()}">
-        <input type="hidden" name="item" value="${view.round().item()}">
-        <input type="hidden" name="question" value="${choice.number()}">
-        <button>${choice.question()}</button>
-      </form>
-      @endfor
       @if(conversation.offersHint(line) && view.messageBox().filter(it -> it.hasHintsLeft()).isPresent())
       <form method="post" action="${view.address()}/hint" data-parts="talk-log clarify" data-focus="own-question"><input type="hidden" name="item" value="${view.round().item()}"><button>Yes, give me a hint</button></form>
       @endif
@@ -37,6 +30,7 @@
       <button>Try another problem</button>
     </form>
     @endif
+    @if(!view.round().notice().isEmpty())<p class="hint-line" id="new-rules">${view.round().notice()}</p>@endif
     @if(conversation.isListening())<p class="hint-line" id="listening">The interviewer is listening.</p>@endif
     @if(!conversation.failure().isEmpty())<p class="hint-line" id="model-failure">${conversation.failure()} The interview goes on with the built-in interviewer.</p>@endif
   </div>

@@ -4,6 +4,7 @@
 /// judgement through it, so this package depends only on the engine.
 ///
 /// [RuleVersion] has the rules that give an older round its result, once, after an upgrade or an import.
+/// [TopicEncoding] reads the topics of older replies. `onsite.app.interview.compat` converts older conversations.
 @NullMarked
 package onsite.app.platform.compat;
 

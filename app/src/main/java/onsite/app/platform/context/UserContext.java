@@ -94,7 +94,7 @@ public record UserContext(
     public Optional<ReadingView> pendingFollowUps(ExerciseId exercise) {
         return lock.everyRound(exercise).stream()
                 .filter(round -> round.ended()
-                        && round.plan().rules().converses()
+                        && round.plan().rules().withholdsAnswers()
                         && round.interviewer().isEmpty())
                 .filter(round -> exercise.is(ExerciseId.QUESTION)
                         || round.items().stream().anyMatch(item -> item.result().isPresent()))

@@ -30,7 +30,7 @@
     size = "low",
     eyebrow = "Up next",
     title = round.following().isEmpty() ? "Your debrief" : "The next question",
-    text = round.plan().rules().converses() ? "Answer your interviewer's last questions before you go." : "",
+    text = "Answer your interviewer's last questions before you go.",
     actions = @`
       @if(round.following().isEmpty())
       <form method="post" action="${round.address()}/end"><button class="primary big">End the round</button></form>

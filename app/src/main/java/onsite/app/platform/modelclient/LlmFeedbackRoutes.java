@@ -4,12 +4,14 @@ import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.app.platform.web.Routes;
 import onsite.app.platform.web.Templates;
 import onsite.exercise.interview.Level;
+import onsite.interviewer.TurnDecision;
 import onsite.rubrics.AnswerType;
 import onsite.rubrics.Exchange;
 import onsite.rubrics.Prober;
@@ -40,14 +42,15 @@ public record LlmFeedbackRoutes(LanguageModelSettings own, Templates templates) 
                 TurnRequest.topics(rubric, Level.SENIOR),
                 "",
                 List.of(new Exchange(question, FormParams.text(context, "answer", ANSWER_MAX))));
-        TurnDecision decision = TurnDecision.ask(model, request);
+        TurnDecision decision = ModelTurns.ask(model, request);
         Turn turn = decision.turn().orElseThrow(() -> HttpErrors.unavailable("No comments", decision.failure()));
         Comment comment = turn.speech()
                 .filter(speech -> !speech.words().isEmpty())
                 .map(speech -> new Comment(decision.model(), speech.words()))
                 .or(() -> new Prober(rubric, Level.SENIOR, 1, true)
                         .next(List.of(), turn.covered(), turn.probe())
-                        .map(probe -> new Comment(decision.author(probe), probe.question())))
+                        .map(probe -> new Comment(
+                                turn.probe().equals(Optional.of(probe)) ? decision.model() : "", probe.question())))
                 .orElse(new Comment("", "I have no more questions."));
         templates.show(context, "platform/modelclient/comments", "Comments", Section.NONE, comment);
     }

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import onsite.app.platform.compat.RuleVersion;
 import onsite.app.platform.practice.ExerciseRegistry;
 import onsite.app.platform.practice.Lesson;
 import onsite.app.platform.store.Draft;
@@ -89,7 +90,8 @@ public record FirstSight(Journal journal, MockRoundHistory history, RoundResults
 
     private Optional<Outcome> outcome(RoundState round) {
         // Earlier versions promised that a round without a vote wouldn't count, and a friend may never grade theirs.
-        boolean needsVote = round.plan().rules().converses() && !round.items().isEmpty();
+        RuleVersion promised = round.ended() ? round.plan().rules() : round.beganUnder();
+        boolean needsVote = promised.countsWithoutVote() && !round.items().isEmpty();
         Optional<Outcome> unfinished = needsVote ? Optional.of(Outcome.UNFINISHED) : Optional.empty();
         if (!round.ended()) {
             return results.scorer().wasNeverEntered(round) ? Optional.empty() : unfinished;

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
+import onsite.interviewer.Intent;
 import onsite.interviewer.Move;
 import onsite.rubrics.Declining;
 
@@ -20,7 +21,7 @@ public record FollowUpAnswers(RoundExerciseState item) {
     }
 
     private boolean hadTime() {
-        return item.rules().converses()
+        return item.rules().expectsLastAnswers()
                 && item.used()
                                 .plus(TIME_TO_ANSWER)
                                 .compareTo(Duration.ofMinutes(item.plan().minutes()))
@@ -29,12 +30,11 @@ public record FollowUpAnswers(RoundExerciseState item) {
 
     /// For a coding problem, where the interviewer follows the verdict with a question.
     boolean isIncomplete() {
-        if (!item.rules().converses()) {
+        if (!item.rules().expectsLastAnswers()) {
             return false;
         }
         if (item.asked().stream()
-                .anyMatch(each ->
-                        each.intent() == RoundExerciseState.Intent.FOLLOW_UP && Declining.matches(each.text()))) {
+                .anyMatch(each -> each.intent() == Intent.FOLLOW_UP && Declining.matches(each.text()))) {
             return true;
         }
         int submitted = item.submissions().stream()

@@ -6,12 +6,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import onsite.app.platform.compat.RuleVersion;
 import onsite.app.platform.rounds.MockEventCodec.Default;
-import onsite.app.platform.rounds.RoundExerciseState.Costs;
-import onsite.app.platform.rounds.RoundExerciseState.Intent;
 import onsite.app.platform.store.SessionId;
 import onsite.app.platform.store.SubmissionId;
 import onsite.exercise.interview.Grade;
+import onsite.interviewer.Costs;
+import onsite.interviewer.Intent;
 
 /// An event of a mock round or loop. The components are the stored fields, so don't rename them; see [MockEventCodec].
 public sealed interface MockEvent
@@ -31,7 +32,12 @@ public sealed interface MockEvent
 
     record Resumed(OptionalInt item) implements OfRound {}
 
-    record Ended(OptionalInt item) implements OfRound {}
+    /// @param rules [RuleVersion#format] of the version that ended it; empty before format 229
+    record Ended(OptionalInt item, OptionalInt rules) implements OfRound {
+        public Ended(OptionalInt item) {
+            this(item, OptionalInt.of(RuleVersion.CURRENT.format()));
+        }
+    }
 
     /// The candidate guessed the vote, or a grade for each criterion.
     record Predicted(
@@ -87,7 +93,7 @@ public sealed interface MockEvent
     /// @param given whether the interviewer offered it
     record Hint(int item, OptionalInt hint, boolean given) implements OfItem {}
 
-    /// See [RoundExerciseState.Costs] for the time and space.
+    /// See [Costs] for the time and space.
     record Approach(
             int item,
             String text,

@@ -36,15 +36,18 @@ import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import onsite.app.platform.compat.TopicEncoding;
 import onsite.app.platform.store.MockEventLog;
 import onsite.app.platform.store.MockEventLog.Event;
 import onsite.app.platform.store.MockEventLog.Kind;
 import onsite.app.platform.store.SessionId;
 import onsite.app.platform.store.SubmissionId;
+import onsite.app.platform.text.RecordJson;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.KebabCaseEnum;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.RoundType;
+import onsite.interviewer.Topic;
 import org.jspecify.annotations.Nullable;
 
 /// Converts a [MockEvent] to and from its stored kind and body.
@@ -70,17 +73,25 @@ public final class MockEventCodec {
             Map.entry(RoundType.class, RoundType::of));
 
     private static final Map<Class<?>, Function<JsonNode, Object>> CONVERTERS = Map.of(
-            boolean.class, JsonNode::asBoolean,
-            long.class, JsonNode::asLong,
-            Integer.class, JsonNode::asInt,
-            OptionalInt.class, json -> json.isInt() ? OptionalInt.of(json.intValue()) : OptionalInt.empty(),
-            OptionalDouble.class, MockEventCodec::chance);
+            boolean.class,
+            JsonNode::asBoolean,
+            long.class,
+            JsonNode::asLong,
+            Integer.class,
+            JsonNode::asInt,
+            OptionalInt.class,
+            json -> json.isInt() ? OptionalInt.of(json.intValue()) : OptionalInt.empty(),
+            OptionalDouble.class,
+            MockEventCodec::chance,
+            Topic.class,
+            MockEventCodec::topic);
 
     private static final ObjectMapper MAPPER = JsonMapper.builder()
             .annotationIntrospector(new LenientFields())
             .addModule(new Jdk8Module())
             .addModule(new SimpleModule()
                     .addSerializer(KebabCaseEnum.class, new IdWriter())
+                    .addSerializer(Topic.class, new TopicWriter())
                     .addSerializer(SessionId.class, ToStringSerializer.instance)
                     .addSerializer(SubmissionId.class, ToStringSerializer.instance)
                     .addSerializer(ExerciseId.class, ToStringSerializer.instance)
@@ -121,12 +132,13 @@ public final class MockEventCodec {
         };
     }
 
-    public static void append(MockEventLog log, SessionId session, MockEvent event, Instant at) {
+    /// Returns the event's sequence number.
+    public static int append(MockEventLog log, SessionId session, MockEvent event, Instant at) {
         Kind kind = Stream.of(Kind.values())
                 .filter(each -> type(each).isInstance(event))
                 .findFirst()
                 .orElseThrow();
-        log.append(session, kind, body(event), at);
+        return log.append(session, kind, body(event), at).seq();
     }
 
     public static ObjectNode body(MockEvent event) {
@@ -135,12 +147,13 @@ public final class MockEventCodec {
 
     /// @return empty if it's unreadable
     public static Optional<MockEvent> read(Event event) {
-        return bind(event.body(), type(event.kind())).map(MockEvent.class::cast);
+        JsonNode body = TopicEncoding.inRound(event.body(), MockEventCodec::json);
+        return bind(body, type(event.kind())).map(MockEvent.class::cast);
     }
 
     /// @return empty if it's unreadable, or of another type
     public static <T extends MockEvent> Optional<T> read(Event event, Class<T> type) {
-        return type(event.kind()) == type ? bind(event.body(), type) : Optional.empty();
+        return type(event.kind()) == type ? read(event).map(type::cast) : Optional.empty();
     }
 
     /// Whether a round's first event names a loop, even an unreadable one.
@@ -159,6 +172,25 @@ public final class MockEventCodec {
     private static OptionalDouble chance(JsonNode json) {
         double chance = json.asDouble(-1);
         return chance >= 0 && chance <= 1 ? OptionalDouble.of(chance) : OptionalDouble.empty();
+    }
+
+    private static Topic topic(JsonNode json) {
+        try {
+            return json.isObject() ? RecordJson.read(json, Topic.class) : Topic.NONE;
+        } catch (IllegalArgumentException _) {
+            return Topic.NONE;
+        }
+    }
+
+    private static JsonNode json(Topic topic) {
+        return RecordJson.tree((Record) topic);
+    }
+
+    private static final class TopicWriter extends JsonSerializer<Topic> {
+        @Override
+        public void serialize(Topic value, JsonGenerator json, SerializerProvider context) throws IOException {
+            json.writeTree(json(value));
+        }
     }
 
     private static final class IdWriter extends JsonSerializer<KebabCaseEnum> {

@@ -114,8 +114,8 @@ public record MockRoundLinker(
     /// Like [#withWords], for an interview that gets its vote without a reader, too.
     public DebriefView withOptionalWords(String round, DebriefView measured) {
         return find(round)
-                .filter(state ->
-                        state.plan().rules().converses() && state.items().size() == 1)
+                .filter(state -> state.plan().rules().wantsExplanations()
+                        && state.items().size() == 1)
                 .map(state -> withRoundResult(state, measured))
                 .orElse(measured);
     }

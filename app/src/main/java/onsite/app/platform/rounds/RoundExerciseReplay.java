@@ -9,11 +9,11 @@ import java.util.Optional;
 import onsite.app.platform.compat.RuleVersion;
 import onsite.app.platform.rounds.RoundExerciseState.Approach;
 import onsite.app.platform.rounds.RoundExerciseState.Asked;
-import onsite.app.platform.rounds.RoundExerciseState.Costs;
 import onsite.app.platform.rounds.RoundExerciseState.Hint;
-import onsite.app.platform.rounds.RoundExerciseState.Intent;
 import onsite.app.platform.rounds.RoundExerciseState.OwnTest;
 import onsite.app.platform.rounds.RoundExerciseState.Sent;
+import onsite.interviewer.Costs;
+import onsite.interviewer.Intent;
 import org.jspecify.annotations.Nullable;
 
 /// Replays one exercise's events, for [RoundReplay].
@@ -21,7 +21,7 @@ final class RoundExerciseReplay {
     private static final int STAGES_MAX = 20;
 
     private final RoundPlan.Item plan;
-    private final RuleVersion rules;
+
     private int stage;
     private int stageSeq;
     private int previousStage;
@@ -42,12 +42,11 @@ final class RoundExerciseReplay {
     private String room = "";
     private RoundExerciseState.@Nullable Result result;
 
-    RoundExerciseReplay(RoundPlan.Item plan, RuleVersion rules) {
+    RoundExerciseReplay(RoundPlan.Item plan) {
         this.plan = plan;
-        this.rules = rules;
     }
 
-    RoundExerciseState built(int index) {
+    RoundExerciseState built(int index, RuleVersion rules) {
         return new RoundExerciseState(
                 index,
                 plan,

@@ -5,24 +5,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.app.platform.compat.RuleVersion;
 import onsite.app.platform.store.SubmissionId;
 import onsite.coach.mock.CodingEvidence.Questioned;
-import onsite.coach.mock.StatedCost;
-import onsite.exercise.ComplexityClass;
 import onsite.exercise.ExerciseId;
-import onsite.exercise.KebabCaseEnum;
 import onsite.exercise.interview.Grade;
-import onsite.exercise.text.HumanFormat;
-import onsite.interviewer.ComplexityClaim;
-import onsite.interviewer.ComplexityGoal;
+import onsite.interviewer.Costs;
 import onsite.interviewer.CountedHelp;
+import onsite.interviewer.Intent;
 import onsite.interviewer.Move;
-import onsite.rubrics.Turn;
 
 /// The state of one exercise in a round.
 ///
@@ -80,85 +74,9 @@ public record RoundExerciseState(
         }
     }
 
-    /// The intent of a candidate's message to the interviewer.
-    public enum Intent implements KebabCaseEnum {
-        QUESTION,
-        STUCK,
-        GIVING_UP,
-        /// Thinking aloud before the first submission.
-        REMARK,
-        /// A diagnosis of code that failed.
-        DIAGNOSIS,
-        /// An explanation of accepted code, before the follow-up question.
-        EXPLANATION,
-        FOLLOW_UP,
-        /// Neither a question nor an approach, such as a greeting or an assumption.
-        ASIDE,
-        /// An answer in a question round. Its text is empty if the candidate gave it out loud.
-        ANSWER;
-
-        /// Whether the candidate wants something from the interviewer.
-        public boolean asks() {
-            return this == QUESTION || this == STUCK;
-        }
-    }
-
     public record Said(int seq, String text) {}
 
     public record Hint(int seq, int index, boolean given) {}
-
-    /// Time and space complexity in submission notation, such as `n log n`; empty if not stated.
-    ///
-    /// @param space may also be in the candidate's own variables
-    /// @param timeAsSaid the candidate's expression, such as `n log k`; empty if `time` says the same
-    /// @param spaceAsSaid likewise
-    public record Costs(String time, String space, String timeAsSaid, String spaceAsSaid) {
-        public static final Costs NONE = new Costs("", "");
-
-        public Costs(String time, String space) {
-            this(time, space, "", "");
-        }
-
-        public static Costs of(ComplexityClaim claim, ComplexityGoal goal) {
-            return new Costs(
-                    goal.readTime(claim).map(ComplexityClass::notation).orElse(""),
-                    goal.readSpace(claim),
-                    goal.quoteTime(claim),
-                    goal.quoteSpace(claim));
-        }
-
-        public Costs updatedBy(Costs later) {
-            Costs ofTime = later.time.isEmpty() ? this : later;
-            Costs ofSpace = later.space.isEmpty() ? this : later;
-            return new Costs(ofTime.time, ofSpace.space, ofTime.timeAsSaid, ofSpace.spaceAsSaid);
-        }
-
-        public Optional<StatedCost> statedTime() {
-            return StatedCost.of(time, timeAsSaid);
-        }
-
-        /// Empty for a space in the candidate's own variables.
-        public Optional<StatedCost> statedSpace() {
-            return StatedCost.of(space, spaceAsSaid);
-        }
-
-        /// The time in the candidate's words, without the O.
-        public String timeWords() {
-            return timeAsSaid.isEmpty() ? HumanFormat.growth(time) : timeAsSaid;
-        }
-
-        /// Such as `O(n) time and O(1) space.`
-        public String sentence() {
-            var parts = new StringJoiner(" and ", "", ".").setEmptyValue("");
-            if (!time.isEmpty()) {
-                parts.add("O(" + timeWords() + ") time");
-            }
-            if (!space.isEmpty()) {
-                parts.add("O(" + (spaceAsSaid.isEmpty() ? HumanFormat.growth(space) : spaceAsSaid) + ") space");
-            }
-            return parts.toString();
-        }
-    }
 
     /// @param offTopic only stored under [RuleVersion#BEFORE_READERS]
     public record Approach(int seq, String text, Costs costs, boolean offTopic) implements RuleVersion.Approach {}
@@ -221,12 +139,6 @@ public record RoundExerciseState(
 
     public InterviewerReply reply(int seq) {
         return replies.getOrDefault(seq, InterviewerReply.NONE);
-    }
-
-    /// The interviewer's probes, in order.
-    public List<Turn.Probe> probes() {
-        return new TreeMap<>(replies)
-                .values().stream().flatMap(reply -> reply.probe().stream()).toList();
     }
 
     /// The topics that a model has found dealt with so far.
@@ -295,8 +207,7 @@ public record RoundExerciseState(
         var help = new CountedHelp();
         List<Integer> counted = new ArrayList<>();
         new TreeMap<>(replies).forEach((seq, reply) -> {
-            if (reply.help() > 0
-                    && help.add(reply.help(), reply.spoken().orElseThrow().words())) {
+            if (reply.said().filter(help::add).isPresent()) {
                 counted.add(seq);
             }
         });
@@ -364,5 +275,16 @@ public record RoundExerciseState(
                         .spoken()
                         .map(InterviewerReply.Spoken::plan)
                         .orElse(true));
+    }
+
+    /// Whether this event is a message that the candidate hasn't taken back.
+    public boolean hasMessage(int seq) {
+        return asked.stream().anyMatch(each -> each.seq() == seq)
+                || approaches.stream().anyMatch(each -> each.seq() == seq);
+    }
+
+    /// Whether anybody has said or submitted something since that earlier state.
+    public boolean hasTalkedSince(RoundExerciseState earlier) {
+        return latestSeq() != earlier.latestSeq() || said.size() != earlier.said.size();
     }
 }

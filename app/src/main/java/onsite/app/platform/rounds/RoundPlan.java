@@ -30,7 +30,7 @@ import onsite.exercise.interview.RoundType;
 /// @param shared whether a friend conducts it through a link
 /// @param rubrics whether its words need a reader. Rounds from before format 226 keep the rules that gave them their
 ///     vote
-/// @param conversation see [RuleVersion#converses]
+/// @param conversation see [RuleVersion#of]
 /// @param picked whether the candidate chose the problem, on a page that shows it
 @JsonPropertyOrder({
     "loop",

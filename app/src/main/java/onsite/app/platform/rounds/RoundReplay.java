@@ -22,6 +22,7 @@ final class RoundReplay {
     private int item;
     private @Nullable Instant since;
     private @Nullable Instant endedAt;
+    private boolean endedInEarlierVersion;
     private @Nullable Grade guess;
     private Map<String, Grade> self = Map.of();
     private Map<String, Grade> interviewer = Map.of();
@@ -32,7 +33,7 @@ final class RoundReplay {
         this.first = first;
         this.since = first.at();
         // Time passes even in a round without exercises.
-        plan.items().forEach(each -> items.add(new RoundExerciseReplay(each, plan.rules())));
+        plan.items().forEach(each -> items.add(new RoundExerciseReplay(each)));
     }
 
     static Optional<RoundState> of(List<Event> events) {
@@ -51,13 +52,15 @@ final class RoundReplay {
     }
 
     private RoundState state() {
+        RoundPlan inEffect = endedAt != null && endedInEarlierVersion ? plan : plan.withCurrentRules();
         List<RoundExerciseState> built = new ArrayList<>();
         for (RoundExerciseReplay each : items) {
-            built.add(each.built(built.size()));
+            built.add(each.built(built.size(), inEffect.rules()));
         }
         return new RoundState(
                 first.session(),
-                plan,
+                inEffect,
+                plan.rules(),
                 first.at(),
                 item,
                 built,
@@ -75,10 +78,11 @@ final class RoundReplay {
             case MockEvent.Graded graded -> grade(graded);
             case MockEvent.Paused _ -> stop(at);
             case MockEvent.Resumed _ -> resume(at);
-            case MockEvent.Ended _ -> {
+            case MockEvent.Ended ended -> {
                 if (endedAt == null) {
                     stop(at);
                     endedAt = at;
+                    endedInEarlierVersion = ended.rules().isEmpty();
                 }
             }
             case MockEvent.Moved(int next) -> {
@@ -104,7 +108,7 @@ final class RoundReplay {
         if (endedAt == null) {
             lap(at);
             item = items.size();
-            items.add(new RoundExerciseReplay(problem, plan.rules()));
+            items.add(new RoundExerciseReplay(problem));
         }
     }
 

@@ -43,6 +43,7 @@ import onsite.exercise.Verdict;
 import onsite.exercise.interview.RoundType;
 import onsite.exercise.text.HumanFormat;
 import onsite.interviewer.ComplexityGoal;
+import onsite.interviewer.Costs;
 import onsite.rubrics.Reading;
 import onsite.runner.sandbox.HostFailure;
 
@@ -158,7 +159,7 @@ public final class RoundScorer {
     }
 
     private static Optional<Scorecard> reported(RoundExerciseState item) {
-        int hints = item.rules().converses()
+        int hints = item.rules().countsHelp()
                 ? item.hints().size() + item.countedHelp().size()
                 : 0;
         return item.result()
@@ -224,7 +225,7 @@ public final class RoundScorer {
         Duration took = usedUntil(round, at);
         boolean readSolution = !opened(Help.EDITORIAL, round, item, at).isEmpty();
         List<Integer> hints = hints(round, item, at);
-        if (!item.rules().converses()) {
+        if (!item.rules().countsHelp()) {
             return new EditorExerciseScore.Solved(took, readSolution, hints);
         }
         long stages = judged(round, item).stream()
@@ -246,9 +247,9 @@ public final class RoundScorer {
     /// Whether the round asks for words about this exercise, although its points don't depend on them.
     boolean wantsExplanation(RoundExerciseState item) {
         return switch (ruleOf.apply(item.plan())) {
-            case STAGES, VERDICTS, VERDICTS_WITH_REVEALING_HINTS -> item.rules().converses();
+            case STAGES, VERDICTS, VERDICTS_WITH_REVEALING_HINTS -> item.rules().wantsExplanations();
             case REPORTED ->
-                item.rules().converses()
+                item.rules().wantsExplanations()
                         && (item.plan().type() == RoundType.CODE_REVIEW
                                 || item.plan().type() == RoundType.ASSISTED);
             case CODING, WORDS -> false;
@@ -365,13 +366,12 @@ public final class RoundScorer {
     }
 
     /// A claim in the candidate's own variables, such as O(amount), gets the benefit of the doubt.
-    private static Optional<StatedCost> claimedSpace(
-            RoundExerciseState item, RoundExerciseState.Costs claim, Problem problem) {
+    private static Optional<StatedCost> claimedSpace(RoundExerciseState item, Costs claim, Problem problem) {
         if (!item.rules().checksSpace() || claim.space().isEmpty()) {
             return Optional.empty();
         }
         Optional<StatedCost> read = claim.statedSpace();
-        return read.isEmpty() && item.rules().converses()
+        return read.isEmpty() && item.rules().readsOwnVariables()
                 ? Optional.of(ComplexityGoal.of(problem).assumeSpace(claim.space()))
                 : read;
     }

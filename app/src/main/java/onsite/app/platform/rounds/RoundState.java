@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import onsite.app.platform.compat.RuleVersion;
 import onsite.app.platform.store.MockEventLog.Event;
 import onsite.app.platform.store.PracticeEntry;
 import onsite.app.platform.store.SessionId;
@@ -17,6 +18,7 @@ import onsite.exercise.interview.RoundType;
 
 /// The state of a round, rebuilt from its events.
 ///
+/// @param plan with the rules that apply: today's, unless it ended in an earlier version, or a friend conducts it
 /// @param item the index of the current exercise
 /// @param runningSince empty while it's paused, and after its end
 /// @param guess the candidate's prediction of the result
@@ -26,6 +28,7 @@ import onsite.exercise.interview.RoundType;
 public record RoundState(
         SessionId id,
         RoundPlan plan,
+        RuleVersion beganUnder,
         Instant startedAt,
         int item,
         List<RoundExerciseState> items,
@@ -63,6 +66,16 @@ public record RoundState(
                 .map(at -> UNDO_END_MAX.minus(Duration.between(at, now)))
                 .filter(Duration::isPositive)
                 .orElse(Duration.ZERO);
+    }
+
+    /// Tells the candidate that the rules have changed since the round began; empty if they haven't.
+    public String notice() {
+        return beganUnder == plan.rules() ? "" : RuleVersion.NOTICE;
+    }
+
+    /// The key of an exercise's lines and code snapshots.
+    public String conversation(int item) {
+        return subject() + "/" + item;
     }
 
     public boolean paused() {
@@ -181,5 +194,10 @@ public record RoundState(
                 .map(since -> Duration.between(since, now))
                 .filter(Duration::isPositive) // a clock may have been set back
                 .orElse(Duration.ZERO);
+    }
+
+    /// Whether the interviewer has another question after this exercise.
+    public boolean hasAnother(RoundExerciseState exercise) {
+        return exercise.index() + 1 < plan.items().size();
     }
 }

@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import onsite.app.platform.store.SessionEventLog.StoredSession;
 import onsite.app.platform.text.RecordJson;
@@ -42,7 +43,11 @@ public final class EventCodec<V> {
     private final String tag;
     private final Map<Type, Scalar<?>> scalars;
 
-    private EventCodec(Class<V> events, String tag, Map<Type, Scalar<?>> scalars) {
+    private final UnaryOperator<Map<String, String>> upgrade;
+
+    private EventCodec(
+            Class<V> events, String tag, Map<Type, Scalar<?>> scalars, UnaryOperator<Map<String, String>> upgrade) {
+        this.upgrade = upgrade;
         this.events = events;
         this.tag = tag;
         this.scalars = scalars;
@@ -51,7 +56,7 @@ public final class EventCodec<V> {
     /// @param tag the field that names the record, in kebab case. If it's empty, an event is of the first record whose
     ///     first component it has
     public static <V> EventCodec<V> of(Class<V> events, String tag) {
-        return new EventCodec<>(events, tag, Map.of())
+        return new EventCodec<>(events, tag, Map.of(), UnaryOperator.identity())
                 .with(String.class, text -> text, text -> text)
                 .with(ExerciseId.class, ExerciseId::of, ExerciseId::text);
     }
@@ -62,7 +67,12 @@ public final class EventCodec<V> {
     public <T> EventCodec<V> with(Class<T> type, Function<String, T> parse, Function<T, String> print) {
         var more = new HashMap<>(scalars);
         more.put(type, new Scalar<>(type, parse, print));
-        return new EventCodec<>(events, tag, more);
+        return new EventCodec<>(events, tag, more, upgrade);
+    }
+
+    /// Rewrites the stored fields of earlier versions before reading them.
+    public EventCodec<V> upgrading(UnaryOperator<Map<String, String>> fields) {
+        return new EventCodec<>(events, tag, scalars, fields);
     }
 
     public <T> EventCodec<V> withJson(Class<T> type) {
@@ -77,7 +87,7 @@ public final class EventCodec<V> {
     }
 
     public Optional<V> read(Map<String, String> fields) {
-        var unread = new HashMap<>(fields);
+        var unread = new HashMap<>(upgrade.apply(fields));
         String name = unread.remove(tag);
         try {
             return Stream.of(events.isSealed() ? events.getPermittedSubclasses() : new Class<?>[] {events})
@@ -175,6 +185,9 @@ public final class EventCodec<V> {
             switch (value(component, record)) {
                 case Map<?, ?> rest -> rest.forEach((key, each) -> fields.putIfAbsent((String) key, print(each)));
                 case Optional<?> optional -> optional.ifPresent(each -> fields.put(name, print(each)));
+                case Object value
+                when component.getType().isInterface() && scalars.containsKey(component.getType()) ->
+                    fields.put(name, scalar(component.getType()).text(value));
                 case Record nested when !scalars.containsKey(nested.getClass()) -> writeRecord(nested, fields);
                 case Object value -> fields.put(name, print(value));
             }

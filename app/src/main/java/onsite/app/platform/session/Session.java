@@ -37,10 +37,10 @@ public record Session<V, S extends SessionState>(
     public S after(List<V> more) {
         Stream<TimedEvent<V>> timed =
                 more.stream().map(event -> new TimedEvent<>(event, store.clock().instant()));
-        return store.format()
-                .replay()
-                .apply(Stream.concat(Stream.concat(events.stream(), drafted.stream()), timed)
-                        .toList())
+        return store.replay(
+                        id,
+                        Stream.concat(Stream.concat(events.stream(), drafted.stream()), timed)
+                                .toList())
                 .orElseThrow();
     }
 

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import onsite.app.platform.practice.ExerciseRegistry;
@@ -25,6 +26,8 @@ import onsite.coach.session.SessionScore;
 import onsite.coach.session.SessionState;
 import onsite.coach.session.TimedEvent;
 import onsite.exercise.ExerciseId;
+import onsite.interviewer.SaidLine;
+import onsite.interviewer.SavedLines;
 
 /// One person's sessions of one exercise.
 ///
@@ -41,15 +44,16 @@ public record SessionStore<V, S extends SessionState>(
             EventCodec<V> codec,
             Function<List<TimedEvent<V>>, Optional<S>> replay,
             Function<S, SessionScore> score,
-            Drafts<V, S> drafts) {
-        /// For a type without drafts.
+            Drafts<V, S> drafts,
+            Optional<Narration<V, S>> narration) {
+        /// For a type without drafts and narration.
         public Format(
                 ExerciseId exercise,
                 JournalEntryKind<JournalEntryKind.Fields> entries,
                 EventCodec<V> codec,
                 Function<List<TimedEvent<V>>, Optional<S>> replay,
                 Function<S, SessionScore> score) {
-            this(exercise, entries, codec, replay, score, (_, _, _) -> List.of());
+            this(exercise, entries, codec, replay, score, (_, _, _) -> List.of(), Optional.empty());
         }
     }
 
@@ -60,6 +64,13 @@ public record SessionStore<V, S extends SessionState>(
         /// @return oldest first
         List<TimedEvent<V>> asEvents(DraftStore drafts, SubmissionId session, S stored);
     }
+
+    /// For a type whose interviewer comments on events. Its lines are stored when they're said.
+    ///
+    /// @param replay takes the place of [Format#replay]
+    /// @param unsaved the lines that a replay added
+    public record Narration<V, S>(
+            BiFunction<List<TimedEvent<V>>, SavedLines, Optional<S>> replay, Function<S, List<SaidLine>> unsaved) {}
 
     private SessionEventLog log() {
         return journal.sessionEvents(format.entries());
@@ -99,7 +110,38 @@ public record SessionStore<V, S extends SessionState>(
         if (events.isEmpty()) {
             return Optional.empty();
         }
-        return format.replay().apply(events).map(state -> withDrafts(stored, events, state));
+        Optional<S> replayed = replay(stored.id(), events);
+        replayed.ifPresent(
+                state -> format.narration().ifPresent(narration -> saveLines(stored, events.size(), state, narration)));
+        return replayed.map(state -> withDrafts(stored, events, state));
+    }
+
+    Optional<S> replay(SubmissionId id, List<TimedEvent<V>> events) {
+        return format.narration().isPresent()
+                ? format.narration().get().replay().apply(events, savedLines(id))
+                : format.replay().apply(events);
+    }
+
+    private String conversation(SubmissionId id) {
+        return format.exercise().kind() + "/" + id.text();
+    }
+
+    private SavedLines savedLines(SubmissionId id) {
+        return journal.savedLines().all(conversation(id)).stream().reduce(SavedLines.NONE, SavedLines::followedBy);
+    }
+
+    /// A finished session is marked as complete, so that no later version adds to it. The entry gets the session's
+    /// time, so that an older session converts to the same one on every computer.
+    private void saveLines(StoredSession stored, int events, S state, Narration<V, S> narration) {
+        List<SaidLine> lines = narration.unsaved().apply(state);
+        if (!lines.isEmpty() || (state.isOver() && savedLines(stored.id()).events() < events)) {
+            journal.savedLines()
+                    .keep(
+                            conversation(stored.id()),
+                            new SavedLines(events, lines),
+                            saved -> saved.events() >= events,
+                            stored.at());
+        }
     }
 
     private Session<V, S> withDrafts(StoredSession stored, List<TimedEvent<V>> events, S state) {
@@ -112,8 +154,9 @@ public record SessionStore<V, S extends SessionState>(
         }
         S current = drafted.isEmpty()
                 ? state
-                : format.replay()
-                        .apply(Stream.concat(events.stream(), drafted.stream()).toList())
+                : replay(
+                                stored.id(),
+                                Stream.concat(events.stream(), drafted.stream()).toList())
                         .orElseThrow();
         return new Session<>(this, stored.id(), stored.events().size(), events, drafted, current);
     }
@@ -167,10 +210,12 @@ public record SessionStore<V, S extends SessionState>(
         return session.state().isMeasured() ? keep(session.id(), score) : score;
     }
 
-    /// Stores the score of each finished session that has none.
+    /// Stores the score of each finished session that has none, and any missing lines.
     void keepScores() {
         for (StoredSession stored : log().latest(Integer.MAX_VALUE)) {
-            if (journal.sessionScores().all(stored.id().text()).isEmpty()) {
+            boolean lacksLines =
+                    format.narration().isPresent() && savedLines(stored.id()).equals(SavedLines.NONE);
+            if (lacksLines || journal.sessionScores().all(stored.id().text()).isEmpty()) {
                 replay(stored).filter(session -> session.state().isMeasured()).ifPresent(this::score);
             }
         }

@@ -6,7 +6,8 @@
 ///   mock round.
 /// - [SessionStore] appends events and ignores double clicks. When a session ends, it stores the last event, the mock
 ///   round's vote and the rating in one transaction. Commands use it without a server. A type's
-///   [SessionStore.Drafts] count as its last events, and are stored with the next one.
+///   [SessionStore.Drafts] count as its last events, and are stored with the next one. Its [SessionStore.Narration] is
+///   stored as it's said.
 /// - [EventCodec] maps event records to their stored fields.
 ///
 /// Slow work, such as a simulation, happens in a form's handler, and its result becomes an event.

@@ -12,13 +12,14 @@ import java.util.function.Supplier;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.modelclient.LanguageModelClient;
 import onsite.app.platform.modelclient.LlmEndpoint;
-import onsite.app.platform.modelclient.TurnDecision;
+import onsite.app.platform.modelclient.ModelTurns;
 import onsite.app.platform.web.Form;
 import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.app.platform.web.RequestIdentity;
 import onsite.app.platform.web.RouteAccess;
 import onsite.app.platform.web.Routes;
+import onsite.interviewer.TurnDecision;
 import onsite.localmodels.models.ModelException;
 import onsite.localmodels.models.ModelStore;
 import onsite.runner.JudgeEnvironment;
@@ -132,7 +133,7 @@ public final class SetupPages implements Routes {
     }
 
     private static String test(LanguageModelClient model) {
-        TurnDecision decision = TurnDecision.ask(model, TurnDecision.sample());
+        TurnDecision decision = ModelTurns.ask(model, ModelTurns.sample());
         if (decision.turn().isEmpty()) {
             return decision.failure();
         }

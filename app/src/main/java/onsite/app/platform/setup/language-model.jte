@@ -10,7 +10,7 @@
     When it reads your answers, those answers, their transcripts, your code, and the notes that it judges them by. Never audio, reference code, or a later stage. ${choice.destination()}</p>
   <details class="more" id="sample-request">
     <summary>A sample request</summary>
-    <pre class="value" tabindex="0" role="group" aria-label="A sample request">${onsite.app.platform.modelclient.TurnDecision.sample().text()}</pre>
+    <pre class="value" tabindex="0" role="group" aria-label="A sample request">${onsite.app.platform.modelclient.ModelTurns.sample().text()}</pre>
   </details>
   <form method="post" action="/setup/language-model#language-model" class="stack">
     @template.platform.web.field(

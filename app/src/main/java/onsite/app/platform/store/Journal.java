@@ -2,6 +2,7 @@ package onsite.app.platform.store;
 
 import java.util.stream.Collectors;
 import onsite.coach.session.SessionScore;
+import onsite.interviewer.SavedLines;
 
 /// The single entry point to all of one person's stored data.
 public final class Journal {
@@ -82,6 +83,27 @@ public final class Journal {
 
     public ResultStore<SessionScore> sessionScores() {
         return new ResultStore<>(store, this, JournalEntryKind.SESSION_SCORE);
+    }
+
+    public ResultStore<SavedLines> savedLines() {
+        return new ResultStore<>(store, this, JournalEntryKind.LINES);
+    }
+
+    public CodeSnapshots codeSnapshots() {
+        return new CodeSnapshots(this);
+    }
+
+    /// Whether a design interview of an earlier version has yet to be converted.
+    public boolean hasDesignsWithoutLines() {
+        String query = "select count(*) from entries where person = ? and kind = ?"
+                + " and 'design/' || id not in (select id from entries where person = ? and kind = ?)";
+        return store.number(
+                        query,
+                        person.n(),
+                        JournalEntryKind.DESIGN_INTERVIEW.word(),
+                        person.n(),
+                        JournalEntryKind.LINES.word())
+                > 0;
     }
 
     /// Whether any timed session lacks a stored score. It may also be unfinished.

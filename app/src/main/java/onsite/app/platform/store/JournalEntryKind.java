@@ -8,6 +8,7 @@ import java.util.Optional;
 import onsite.app.platform.text.RecordJson;
 import onsite.career.story.Story;
 import onsite.coach.session.SessionScore;
+import onsite.interviewer.SavedLines;
 import onsite.rubrics.Reading;
 import org.jspecify.annotations.Nullable;
 
@@ -83,6 +84,13 @@ public record JournalEntryKind<T>(String word, Class<T> type) {
     static final JournalEntryKind<KeptDecision> LOOP_DECISION = kind("loop-decision", KeptDecision.class);
     static final JournalEntryKind<SessionScore> SESSION_SCORE = kind("session-score", SessionScore.class);
 
+    /// The interviewer's lines other than replies, keyed by conversation. Append-only, like the results.
+    static final JournalEntryKind<SavedLines> LINES = kind("lines", SavedLines.class);
+
+    /// The candidate's code at a turn, keyed by conversation.
+    static final JournalEntryKind<CodeSnapshots.Snapshot> CODE_SNAPSHOT =
+            kind("code-snapshot", CodeSnapshots.Snapshot.class);
+
     /// The time zone that the person was in from then on.
     static final JournalEntryKind<Text> ZONE = kind("zone", Text.class);
 
@@ -141,7 +149,8 @@ public record JournalEntryKind<T>(String word, Class<T> type) {
     static boolean isResult(String word) {
         return word.equals(ROUND_RESULT.word())
                 || word.equals(LOOP_DECISION.word())
-                || word.equals(SESSION_SCORE.word());
+                || word.equals(SESSION_SCORE.word())
+                || word.equals(LINES.word());
     }
 
     public static Collection<JournalEntryKind<?>> all() {

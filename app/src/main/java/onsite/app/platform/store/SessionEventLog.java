@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 import onsite.app.platform.store.JournalEntryKind.Fields;
 
-/// The event log of timed sessions and negotiations: only the candidate's steps. The other side's replies are derived
-/// by replaying them.
+/// The event log of timed sessions and negotiations: the candidate's steps. Except in a design interview, the other
+/// side's replies are derived by replaying them.
 public final class SessionEventLog {
     private final Store store;
     private final JournalEntries<Fields> steps;

@@ -1,5 +1,6 @@
 package onsite.app.platform.text;
 
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -48,6 +49,7 @@ import onsite.exercise.Judgement.MeasuredMemory;
 import onsite.exercise.KebabCaseEnum;
 import onsite.exercise.Slug;
 import onsite.exercise.Verdict;
+import onsite.interviewer.Topic;
 
 /// The JSON mapping of records in the database, exports and responses: ids as strings, times and durations in
 /// milliseconds. Every component is required, unless it's an `Optional`.
@@ -74,7 +76,13 @@ public final class RecordJson {
             .addMixIn(FollowUp.class, JudgementJson.FollowUp.class)
             .addMixIn(MeasuredMemory.class, JudgementJson.Memory.class)
             .addMixIn(MeasuredMemory.Amount.class, JudgementJson.Amount.class)
+            .addMixIn(Topic.class, NamedByType.class)
+            .registerSubtypes(Topic.class.getPermittedSubclasses())
             .build();
+
+    /// Names the record of a sealed interface in the field `type`.
+    @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME, property = "type")
+    private interface NamedByType {}
 
     private RecordJson() {}
 

@@ -61,6 +61,8 @@ final class RecordNames {
             name("correction", "changed rating"),
             name("help", "used hint"),
             name("remark", "interviewer's remark"),
+            name("lines", new Noun("part of a conversation", "parts of conversations")),
+            name("code-snapshot", "code snapshot"),
             name("round-result", "round result"),
             name("loop-decision", "hiring decision"),
             name("session-score", "interview score"),

@@ -14,6 +14,7 @@ import onsite.systemdesign.DesignEvent;
 import onsite.systemdesign.DesignEvent.Begin;
 import onsite.systemdesign.DesignInterview;
 import onsite.systemdesign.DesignInterviewCatalog;
+import onsite.systemdesign.DesignMessageMatcher;
 import onsite.systemdesign.DesignPhase;
 import onsite.systemdesign.DesignSession;
 import org.junit.jupiter.api.Test;
@@ -136,9 +137,7 @@ class DesignMessageMatcherTest {
                 replay(SHORTENER, Begin.plain(Level.SENIOR, "", ""), new DesignEvent.Go(DesignPhase.DEEP_DIVE));
         String text = "All redirects hit the database, 7000/s, and it can only do about 3200/s so most"
                 + " fail. I'd add read replicas and coalesce requests.";
-        assertThat(DesignMessageMatcher.match(TestModels.WORDS_ALONE, text, dive)
-                        .reply())
-                .startsWith("How many connections");
+        assertThat(DesignMessageMatcher.objection(text, dive)).startsWith("How many connections");
     }
 
     @Test
@@ -146,8 +145,6 @@ class DesignMessageMatcherTest {
         var dive = replay(named("rate-limiter"), Begin.plain(Level.SENIOR, "components: {}", "unknown-keys"));
         String text = "Keep all 7,500 valid keys and their plans in memory on each limiter, refreshed in"
                 + " the background, and reject any key that is not in that copy.";
-        assertThat(DesignMessageMatcher.match(TestModels.WORDS_ALONE, text, dive)
-                        .reply())
-                .startsWith("How does a new customer");
+        assertThat(DesignMessageMatcher.objection(text, dive)).startsWith("How does a new customer");
     }
 }

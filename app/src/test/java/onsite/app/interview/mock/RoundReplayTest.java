@@ -101,7 +101,7 @@ class RoundReplayTest {
         RoundExerciseState item = state().items().getFirst();
 
         assertThat(item.approaches()).isEmpty();
-        assertThat(item.probes()).isEmpty();
+        assertThat(item.replies()).isEmpty();
         assertThat(item.stage()).isZero();
     }
 

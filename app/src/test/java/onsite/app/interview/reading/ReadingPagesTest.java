@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.OptionalInt;
 import java.util.Random;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -151,8 +152,9 @@ class ReadingPagesTest {
             MockEventCodec.append(store.journal().sessions(), id, event, CLOCK.instant());
         }
 
+        /// As format 226 did, whose rules don't mind the interviewer's open questions.
         Round finish() throws Exception {
-            post(address() + "/end", Map.of());
+            add(new MockEvent.Ended(OptionalInt.empty(), OptionalInt.empty()));
             post(address() + "/predict", Map.of("guess", "yes"));
             return this;
         }

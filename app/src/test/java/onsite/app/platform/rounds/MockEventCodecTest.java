@@ -52,7 +52,8 @@ class MockEventCodecTest {
             ASKED      | {'item':0,'text':'hm','maybe':[]}
             ASKED      | {'item':0,'text':'I quit','intent':'giving-up'}
             ASKED      | {'item':0,'text':'big?','intent':'question','reply':{'facts':[1000],'correctable':true}}
-            ASKED      | {'item':0,'intent':'answer','reply':{'covered':['own'],'topic':'result','question':'How?','model':'m'}}
+            ASKED      | {'item':0,'intent':'answer','reply':{'covered':['own'],'model':'m',\
+            'spoken':{'move':'probe','topic':{'type':'Criterion','scope':'','id':'result'},'words':'How?','help':0}}}
             WITHDRAWN  | {'item':0,'message':3}
             SAID       | {'item':0,'text':'Go on.'}
             HINT       | {'item':0,'hint':0,'given':false}
@@ -66,6 +67,7 @@ class MockEventCodecTest {
             PAUSED     | {}
             RESUMED    | {'item':0}
             ENDED      | {'item':1}
+            ENDED      | {'rules':227}
             PREDICTED  | {'item':0,'guess':'strong-no'}
             PREDICTED  | {'grades':{'b':'yes','a':'no'}}
             GRADED     | {'grades':{'a':'no'},'by':'self'}

@@ -14,6 +14,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import onsite.interviewer.Topic;
 import org.junit.jupiter.api.Test;
 
 /// An older Onsite refuses a database only if its version is higher. So the version has to go up
@@ -42,6 +43,9 @@ class RecordShapesTest {
             for (RecordComponent field : plain.getRecordComponents()) {
                 describe(path + "." + field.getName(), field.getGenericType(), shapes);
             }
+        } else if (type == Topic.class) {
+            Stream.of(Topic.class.getPermittedSubclasses())
+                    .forEach(each -> describe(path + "." + each.getSimpleName(), each, shapes));
         } else if (type instanceof Class<?> plain && plain.isEnum()) {
             shapes.add(Stream.of(plain.getEnumConstants())
                     .map(each -> ((Enum<?>) each).name())

@@ -1,0 +1,50 @@
+package onsite.app.platform.store;
+
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// The candidate's code as the interviewer saw it, at each turn of a conversation at which it had changed.
+public final class CodeSnapshots {
+    private final JournalEntries<Snapshot> entries;
+
+    CodeSnapshots(Journal journal) {
+        this.entries = journal.entries(JournalEntryKind.CODE_SNAPSHOT);
+    }
+
+    /// @param language its id; empty if it's unknown
+    /// @param files by name. Work on a page of its own is one text, under the empty name
+    public record Code(String language, SortedMap<String, String> files) {
+        /// The starter code.
+        public static final Code UNTOUCHED = new Code("", new TreeMap<>());
+
+        public Code {
+            files = Collections.unmodifiableSortedMap(new TreeMap<>(files));
+        }
+    }
+
+    /// @param turn the sequence number of the turn's event
+    record Snapshot(int turn, Code code) {}
+
+    /// Does nothing if the code hasn't changed.
+    public void keep(String conversation, int turn, Code code, Instant now) {
+        if (!code.equals(at(conversation, turn))) {
+            entries.append(conversation, new Snapshot(turn, code), now);
+        }
+    }
+
+    /// The code at the turn with this sequence number.
+    public Code at(String conversation, int turn) {
+        return entries.first(
+                        "and id = :id order by at desc, n desc",
+                        Map.of("id", conversation),
+                        row -> row.body()
+                                .filter(snapshot -> snapshot.turn() <= turn)
+                                .isPresent())
+                .flatMap(JournalEntries.Row::body)
+                .map(Snapshot::code)
+                .orElse(Code.UNTOUCHED);
+    }
+}

@@ -1,0 +1,1 @@
+-- The journal has the interviewer's lines, and the code at each turn. An older Onsite can't read them, so the version goes up.
