@@ -20,7 +20,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import onsite.app.exercises.systems.LiveSystemRegistry;
-import onsite.app.interview.mock.LocalNetworkSharing;
+import onsite.app.interview.friend.LocalNetworkSharing;
 import onsite.app.interview.mock.RoomPresenceRegistry;
 import onsite.app.interview.speech.AudioBuffers;
 import onsite.app.platform.command.CommandContext;

@@ -11,7 +11,7 @@ import onsite.app.FeatureRegistry;
 import onsite.app.Server;
 import onsite.app.TestContext;
 import onsite.app.platform.context.Feature;
-import onsite.app.platform.practice.ExerciseStage;
+import onsite.app.platform.registry.ExerciseStage;
 import onsite.app.platform.roundformats.RoundFormat;
 import onsite.app.platform.rounds.MockEventCodec;
 import onsite.app.platform.rounds.RoundPlan;

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.Currency;
 import java.util.List;
 import java.util.Optional;
-import onsite.app.platform.practice.ContentYamlFile;
+import onsite.app.platform.problemlists.ContentYamlFile;
 import onsite.career.offer.Money;
 import onsite.career.offer.MoneyFormat;
 import onsite.catalog.yaml.YamlLocations;

@@ -9,7 +9,7 @@ import onsite.app.platform.answers.Subject;
 import onsite.app.platform.answers.SubjectSource;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
-import onsite.app.platform.practice.ExerciseRegistry;
+import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.store.JournalEntry;
 import onsite.app.platform.store.JournalEntryKind;
 import onsite.career.story.Story;

@@ -30,7 +30,7 @@
   <section aria-labelledby="all">
     @if(view.stories().isEmpty())
     <div class="list-head"><h2 id="all">What a good story sounds like</h2></div>
-    @template.platform.practice.story(story = view.example())
+    @template.platform.stories.story(story = view.example())
     @else
     <div class="list-head"><h2 id="all">${HumanFormat.count(view.stories().size(), "story", "stories")}</h2><a href="/stories/new">Write another</a></div>
     <div class="folds">
@@ -38,7 +38,7 @@
       !{var open = told.equals(view.open().get());}
       @template.platform.web.fold(title = told.title(), note = told.note(), open = open, id = open ? "story" : null, content = @`<div class="inside">
         <p class="hint-line aloud">@if(!told.story().toFix().isEmpty())${told.story().toFix()}. @endif@if(told.uses() > 0)You use it for ${HumanFormat.count(told.uses(), "topic", "topics")}. @endif${told.story().aloud()}</p>
-        @template.platform.practice.story(story = told.story())
+        @template.platform.stories.story(story = told.story())
         @if(told.words().isPresent())@template.platform.rounds.findings(
             view = told.words().get(),
             id = "reading-" + told.id(),

@@ -2,8 +2,8 @@ package onsite.app.exercises.codereview;
 
 import java.util.List;
 import java.util.Optional;
-import onsite.app.platform.practice.ExerciseRegistry;
 import onsite.app.platform.practice.Recommendation;
+import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.rounds.DebriefView;
 import onsite.app.platform.web.Html;
 import onsite.coach.mock.Scorecard;

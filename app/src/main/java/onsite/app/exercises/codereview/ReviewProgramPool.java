@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
-import onsite.app.platform.practice.ExerciseRegistry;
+import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.catalog.ProblemCatalog;
 import onsite.codebase.review.ProgramUnderReview;
 import onsite.codebase.review.ProgramUnderReview.Flaw;

@@ -6,7 +6,7 @@ import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
-import onsite.app.platform.practice.SubmissionProgress;
+import onsite.app.platform.problemlists.SubmissionProgress;
 import onsite.app.platform.web.JsonResponses;
 import onsite.app.platform.web.Routes;
 import onsite.exercise.Problem;

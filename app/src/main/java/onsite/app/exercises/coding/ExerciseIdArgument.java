@@ -6,7 +6,7 @@ import java.util.Optional;
 import onsite.app.platform.command.CommandContext;
 import onsite.app.platform.command.ProblemFinder;
 import onsite.app.platform.context.CliAdapter;
-import onsite.app.platform.practice.ExerciseStage;
+import onsite.app.platform.registry.ExerciseStage;
 import onsite.app.platform.terminal.BadInputException;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Slug;

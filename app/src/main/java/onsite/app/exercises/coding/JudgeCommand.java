@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import onsite.app.platform.command.CommandContext;
 import onsite.app.platform.command.ProblemFinder;
 import onsite.app.platform.command.SourceFile;
-import onsite.app.platform.practice.ExerciseRegistry;
+import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.submissions.LanguageLookup;
 import onsite.app.platform.terminal.BadInputException;
 import onsite.app.platform.terminal.ExitCode;

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import onsite.app.exercises.incident.IncidentAttemptLog.Attempt;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
-import onsite.app.platform.practice.ExerciseRegistry;
+import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.PageLayout.Section;

@@ -6,7 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import onsite.app.platform.lifecycle.ExerciseType;
-import onsite.app.platform.practice.ContentCheckTask.Found;
+import onsite.app.platform.registry.ContentCheckTask.Found;
 import onsite.app.platform.submissions.SharedProgramRunner;
 import onsite.catalog.Diagnostic;
 import onsite.exercise.CheckDepth;

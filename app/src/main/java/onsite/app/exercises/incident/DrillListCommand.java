@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.PrintStream;
 import onsite.app.platform.command.CommandContext;
-import onsite.app.platform.practice.ExerciseRegistry;
+import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.store.PersonId;
 import onsite.app.platform.store.Store;
 import onsite.app.platform.web.JsonResponses;

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import onsite.app.exercises.incident.IncidentAttemptLog.Attempt;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
-import onsite.app.platform.practice.ExerciseRegistry;
+import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.store.SubmissionId;
 import onsite.app.platform.web.HttpErrorException;
 import onsite.app.platform.web.HttpErrors;

@@ -11,7 +11,7 @@ import onsite.app.platform.answers.Subject;
 import onsite.app.platform.answers.SubjectSource;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
-import onsite.app.platform.practice.LazyContent;
+import onsite.app.platform.registry.LazyContent;
 import onsite.coach.session.TimedEvent;
 import onsite.exercise.text.HumanFormat;
 import onsite.incident.drill.Drill;

@@ -2,7 +2,7 @@ package onsite.app.exercises.incident;
 
 import java.util.Optional;
 import onsite.app.exercises.incident.IncidentAttemptLog.Attempt;
-import onsite.app.platform.practice.ExerciseRegistry;
+import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.exercise.ExerciseId;
 import onsite.incident.shift.ShiftEvent;
 

@@ -4,7 +4,7 @@ import io.javalin.http.Context;
 import io.javalin.http.HttpStatus;
 import java.util.Objects;
 import java.util.function.Supplier;
-import onsite.app.platform.practice.ExerciseRegistry;
+import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.store.PersonId;
 import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.HttpErrorException;

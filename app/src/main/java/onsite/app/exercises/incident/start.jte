@@ -1,5 +1,5 @@
 @import onsite.app.exercises.incident.DrillPages.DrillStartView
-@import onsite.app.platform.practice.ExerciseRegistry
+@import onsite.app.platform.registry.ExerciseRegistry
 @import onsite.app.platform.web.PageLayout
 @import onsite.app.platform.web.ExerciseThumbnail
 @param PageLayout chrome

@@ -9,7 +9,7 @@ import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import onsite.app.platform.command.CommandContext;
 import onsite.app.platform.command.SourceFile;
-import onsite.app.platform.practice.ExerciseStage;
+import onsite.app.platform.registry.ExerciseStage;
 import onsite.app.platform.report.GradedSubmission;
 import onsite.app.platform.report.Report;
 import onsite.app.platform.report.TerminalReport;

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import onsite.app.platform.context.StagedCliAdapter;
-import onsite.app.platform.practice.ExerciseRegistry;
+import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.terminal.BadInputException;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;

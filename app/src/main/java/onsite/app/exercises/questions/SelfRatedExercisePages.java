@@ -10,7 +10,7 @@ import java.util.function.BiFunction;
 import onsite.app.platform.answers.StoryAnswers;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
-import onsite.app.platform.practice.QuestionStoriesView;
+import onsite.app.platform.stories.QuestionStoriesView;
 import onsite.app.platform.web.Markdown;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.app.platform.web.RequestGuard;

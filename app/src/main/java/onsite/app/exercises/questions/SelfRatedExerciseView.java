@@ -2,9 +2,9 @@ package onsite.app.exercises.questions;
 
 import java.util.List;
 import java.util.Optional;
-import onsite.app.platform.practice.QuestionStoriesView;
 import onsite.app.platform.practice.SelfRatingView;
 import onsite.app.platform.rounds.ReadingView;
+import onsite.app.platform.stories.QuestionStoriesView;
 import onsite.app.platform.web.Html;
 
 /// The view model of a self-rated exercise.

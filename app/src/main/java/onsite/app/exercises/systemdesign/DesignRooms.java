@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import onsite.app.platform.answers.RoomAnswerSource;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
-import onsite.app.platform.practice.LazyContent;
+import onsite.app.platform.registry.LazyContent;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.session.Session;
 import onsite.app.platform.session.SessionStore;

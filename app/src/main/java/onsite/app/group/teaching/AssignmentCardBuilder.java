@@ -10,7 +10,7 @@ import onsite.app.group.teaching.MemberAssignmentsView.Action;
 import onsite.app.group.teaching.MemberAssignmentsView.Card;
 import onsite.app.group.teaching.MemberAssignmentsView.Row;
 import onsite.app.platform.context.UserContext;
-import onsite.app.platform.practice.ExerciseRegistry;
+import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.store.Assignment;
 import onsite.app.platform.store.AssignmentProgressQueries;
 import onsite.app.platform.store.AssignmentProgressQueries.FailedTest;

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import onsite.app.platform.context.AppContext;
-import onsite.app.platform.practice.ExerciseRegistry;
+import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.store.Assignment;
 import onsite.app.platform.store.AssignmentProgressQueries;
 import onsite.app.platform.store.Classroom;

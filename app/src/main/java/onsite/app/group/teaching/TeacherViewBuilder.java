@@ -14,7 +14,7 @@ import onsite.app.group.teaching.AssignmentStatus.State;
 import onsite.app.group.teaching.TeacherView.Block;
 import onsite.app.group.teaching.TeacherView.Counts;
 import onsite.app.group.teaching.TeacherView.Row;
-import onsite.app.platform.practice.ExerciseRegistry;
+import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.store.Assignment;
 import onsite.app.platform.store.AssignmentProgressQueries;
 import onsite.app.platform.store.AssignmentProgressQueries.FailedTest;

@@ -4,6 +4,7 @@ import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.util.Optional;
 import onsite.app.exercises.systemdesign.DesignRooms;
+import onsite.app.interview.debrief.RoundDebrief;
 import onsite.app.interview.mock.MockContext;
 import onsite.app.interview.reading.ReadingService;
 import onsite.app.platform.answers.Subject;
@@ -64,7 +65,14 @@ public final class BriefingRoutes implements Routes {
     private void step(UserContext user, Context context) {
         RoundState round = round(user, context);
         Optional<Reading> reading = subject(user, round).map(subject -> subject.reading(user.journal()));
-        respond(context, new ReadingBriefer(round, reading, () -> mocks.debrief(user, round), site(context)).step());
+        respond(
+                context,
+                new ReadingBriefer(
+                                round,
+                                reading,
+                                () -> RoundDebrief.of(mocks.user(user), round).debrief(),
+                                site(context))
+                        .step());
     }
 
     private Optional<Subject> subject(UserContext user, RoundState round) {

@@ -3,7 +3,7 @@ package onsite.app.interview.mcp;
 import java.util.Locale;
 import java.util.Map;
 import onsite.app.interview.tutor.TutorRoutes;
-import onsite.app.platform.practice.ExerciseRegistry;
+import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.terminal.BadInputException;
 import onsite.exercise.ExerciseId;
 

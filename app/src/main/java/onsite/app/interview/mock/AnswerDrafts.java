@@ -17,12 +17,12 @@ import onsite.app.platform.web.PageDraft;
 
 /// The drafts of a round's answer boxes. What's typed there counts at once, but only enters the journal with the
 /// round's next event.
-record AnswerDrafts(Journal journal) {
+public record AnswerDrafts(Journal journal) {
     private static String places(SessionId round) {
         return "answer/" + round + "/";
     }
 
-    static DraftKey.OfText key(SessionId round, int item) {
+    public static DraftKey.OfText key(SessionId round, int item) {
         return new DraftKey.OfText(places(round) + item);
     }
 

@@ -26,13 +26,13 @@ import onsite.interviewer.Brief;
 import onsite.interviewer.WorkCheck;
 
 /// The candidate's drafts and submissions for one exercise of a round, and what the judge makes of them.
-record CandidateWork(MockUserContext mock, RoundState round, RoundExerciseState item) {
+public record CandidateWork(MockUserContext mock, RoundState round, RoundExerciseState item) {
     /// A submission that has its verdict.
     ///
     /// @param seq of the round's event that it follows
     /// @param id unique within the conversation
-    record Judged(int seq, String id, Submission submission, Judgement judgement) {
-        boolean isAccepted() {
+    public record Judged(int seq, String id, Submission submission, Judgement judgement) {
+        public boolean isAccepted() {
             return judgement.verdict() == Verdict.ACCEPTED;
         }
     }
@@ -45,17 +45,17 @@ record CandidateWork(MockUserContext mock, RoundState round, RoundExerciseState 
         return workspace().filter(Workspace.InEditor.class::isInstance).map(Workspace.InEditor.class::cast);
     }
 
-    boolean isLastStage() {
+    public boolean isLastStage() {
         return workspace().map(it -> it.stage() == it.stages()).orElse(true);
     }
 
     /// For each stage after the first, the sequence number of the event that its beginning follows.
-    List<Integer> stageChanges() {
+    public List<Integer> stageChanges() {
         return workspace().map(it -> seqsAt(it.stageChanges())).orElse(List.of());
     }
 
     /// Finds a fact or a hint, which may belong to an earlier stage.
-    <T> Optional<T> find(Function<Brief, Map<Integer, T>> part, int number) {
+    public <T> Optional<T> find(Function<Brief, Map<Integer, T>> part, int number) {
         Stream<Brief> earlier = IntStream.rangeClosed(1, stageChanges().size())
                 .boxed()
                 .flatMap(stage -> mock.brief(round, item, stage).stream());
@@ -81,7 +81,7 @@ record CandidateWork(MockUserContext mock, RoundState round, RoundExerciseState 
     }
 
     /// Oldest first.
-    List<Judged> judged() {
+    public List<Judged> judged() {
         return editor().map(this::judgedInEditor).orElseGet(this::judgedInRound);
     }
 
@@ -116,14 +116,14 @@ record CandidateWork(MockUserContext mock, RoundState round, RoundExerciseState 
     }
 
     /// Whether a submission has passed the last stage.
-    boolean isSolved() {
+    public boolean isSolved() {
         return judged().stream()
                 .anyMatch(each ->
                         each.isAccepted() && each.submission().exercise().equals(item.exercise()));
     }
 
     /// Whether the candidate has code that could still improve their result, if they submitted it.
-    boolean isUnsubmitted() {
+    public boolean isUnsubmitted() {
         Optional<Submission> code = current();
         return code.isPresent()
                 && !isSolved()
@@ -132,14 +132,14 @@ record CandidateWork(MockUserContext mock, RoundState round, RoundExerciseState 
                                 each.submission().files().equals(code.get().files()));
     }
 
-    Optional<Instant> editedAt() {
+    public Optional<Instant> editedAt() {
         return workspace()
                 .flatMap(Workspace::editedAt)
                 .or(() ->
                         mock.sessions().codes(round, item).stream().findFirst().map(Draft::at));
     }
 
-    boolean hasStarted() {
+    public boolean hasStarted() {
         return mock.ownPage(item).isPresent() ? !text().isEmpty() : current().isPresent();
     }
 
@@ -170,14 +170,14 @@ record CandidateWork(MockUserContext mock, RoundState round, RoundExerciseState 
     }
 
     /// The current code as one text, for a model or a reader; may be empty.
-    String text() {
+    public String text() {
         return workspace()
                 .map(Workspace::text)
                 .or(() -> current().map(code -> String.join("\n", code.files().values())))
                 .orElse("");
     }
 
-    CodeSnapshots.Code snapshot() {
+    public CodeSnapshots.Code snapshot() {
         if (mock.ownPage(item).isEmpty()) {
             return current()
                     .map(code -> new CodeSnapshots.Code(code.language().id(), new TreeMap<>(code.files())))
@@ -194,7 +194,7 @@ record CandidateWork(MockUserContext mock, RoundState round, RoundExerciseState 
     /// Has the current code judged.
     ///
     /// @param patience how long to wait; zero to use only what's already known
-    WorkCheck check(Duration patience) {
+    public WorkCheck check(Duration patience) {
         Optional<Submission> current = current();
         if (current.isEmpty()) {
             return mock.ownPage(item).isPresent() ? new WorkCheck.Unknown() : new WorkCheck.Untouched();

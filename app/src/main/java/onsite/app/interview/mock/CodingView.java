@@ -55,7 +55,7 @@ public record CodingView(
     }
 
     /// @return empty if the item isn't a coding problem, or is no longer in the catalog
-    static Optional<CodingView> of(MockUserContext mock, RoundState round, RoundExerciseState item) {
+    public static Optional<CodingView> of(MockUserContext mock, RoundState round, RoundExerciseState item) {
         Stream<RoundExerciseState.Sent> visible = item.plan().traced() ? item.submissions().stream() : item.sent();
         List<StoredSubmission> sent = visible.flatMap(each -> mock.user().journal().history().find(each.id()).stream())
                 .sorted(Comparator.comparing(StoredSubmission::at).reversed())

@@ -12,11 +12,8 @@ import onsite.app.platform.context.PerPersonCache;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.roundformats.RoundFormat;
 import onsite.app.platform.roundformats.RoundFormats;
-import onsite.app.platform.rounds.DebriefView;
-import onsite.app.platform.rounds.InterviewLoopState;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundState;
-import onsite.app.platform.store.PersonId;
 import onsite.app.platform.store.SessionId;
 import onsite.app.platform.store.SubmissionId;
 import onsite.app.platform.submissions.SubmissionEvent;
@@ -39,60 +36,30 @@ public record MockContext(
         DraftJudge drafts,
         Predicate<Language> available) {
 
-    MockUserContext user(Context context) {
+    public MockUserContext user(Context context) {
         return user(app.user(context));
     }
 
     /// A route's handler that builds the user context first.
-    Handler withUser(BiConsumer<MockUserContext, Context> handler) {
+    public Handler withUser(BiConsumer<MockUserContext, Context> handler) {
         return context -> handler.accept(user(context), context);
     }
 
     /// For an interviewer's request: the context of the candidate who owns the link.
-    MockUserContext interviewer(Context context) {
+    public MockUserContext interviewer(Context context) {
         return SessionId.of(context.pathParam("id"))
                 .flatMap(app.store()::owner)
                 .map(candidate -> user(app.user(candidate)))
                 .orElseGet(() -> user(context));
     }
 
-    MockUserContext user(UserContext user) {
+    public MockUserContext user(UserContext user) {
         app.understanding().prepare();
         return new MockUserContext(this, user, sessions.of(user));
     }
 
-    /// Stores the results and lines of a person's rounds, and the decisions of their finished loops.
-    public void keepResults(PersonId person) {
-        MockSessionService theirs = sessions.of(person);
-        List<RoundState> rounds = theirs.all();
-        rounds.forEach(theirs.results()::keep);
-        for (InterviewLoopState loop : theirs.loops(Integer.MAX_VALUE)) {
-            List<RoundState> ended =
-                    theirs.rounds(loop).stream().filter(RoundState::ended).toList();
-            if (ended.size() == loop.loop().rounds().size()) {
-                new FinishedLoop(new MockUserContext(this, app.user(person), theirs), loop, ended).keep();
-            }
-        }
-        rounds.stream().filter(round -> !round.plan().shared()).forEach(round -> keepLines(person, round));
-    }
-
-    /// Converts the conversations that nobody has opened since an upgrade or an import.
-    private void keepLines(PersonId person, RoundState round) {
-        var mock = new MockUserContext(this, app.user(person), sessions.of(person));
-        for (RoundExerciseState item : round.items()) {
-            var keeper = new TranscriptKeeper(mock, round, item);
-            if (!keeper.hasSaved() && (round.ended() || item.index() <= round.item())) {
-                keeper.lines();
-            }
-        }
-    }
-
-    public DebriefView debrief(UserContext user, RoundState round) {
-        return RoundDebrief.of(user(user), round).debrief();
-    }
-
     /// Rejects the request if no format has this id.
-    RoundFormat format(String id) {
+    public RoundFormat format(String id) {
         return formats.named(id)
                 .orElseThrow(() -> HttpErrors.unprocessable(
                         "No such round",
@@ -100,20 +67,20 @@ public record MockContext(
                                 + String.join(", ", formats.ids()) + "."));
     }
 
-    Optional<RoundOutline> outline(RoundType type) {
+    public Optional<RoundOutline> outline(RoundType type) {
         return Optional.ofNullable(app.interview().frames().get(type));
     }
 
-    List<RoundOutline.Stage> stages(RoundExerciseState item) {
+    public List<RoundOutline.Stage> stages(RoundExerciseState item) {
         return outline(item.plan().type()).map(RoundOutline::stages).orElse(List.of());
     }
 
-    Optional<Rubric> rubric(RoundState round) {
+    public Optional<Rubric> rubric(RoundState round) {
         return Optional.ofNullable(app.interview().rubrics().get(round.plan().type()));
     }
 
     /// Runs an action on a submission's verdict, and again once it's explained.
-    void onVerdict(SubmissionId id, Runnable action) {
+    public void onVerdict(SubmissionId id, Runnable action) {
         app.submissions().listen(id, event -> {
             if (event.last() || event instanceof SubmissionEvent.Explaining) {
                 action.run();

@@ -26,20 +26,20 @@ import onsite.interviewer.Costs;
 import org.jspecify.annotations.Nullable;
 
 /// Reads and validates the fields of mock interview forms.
-final class MockFormFields {
+public final class MockFormFields {
     static final int TEXT_MAX = 20_000;
     static final String GRADE = "grade.";
 
     private MockFormFields() {}
 
     /// Reads an optional text field.
-    static String text(Context context, String name) {
+    public static String text(Context context, String name) {
         String text = FormParams.field(context, name);
         checkLength(text);
         return text;
     }
 
-    static void checkLength(String text) {
+    public static void checkLength(String text) {
         if (text.length() > TEXT_MAX) {
             throw HttpErrors.unprocessable(
                     "Too long", "This text has " + text.length() + " characters. The limit is " + TEXT_MAX + ".");
@@ -47,7 +47,7 @@ final class MockFormFields {
     }
 
     /// @param what names the missing value in the error message
-    static String required(Context context, String name, String what) {
+    public static String required(Context context, String name, String what) {
         String text = text(context, name);
         if (text.isEmpty()) {
             throw HttpErrors.unprocessable("Something is missing", "Write " + what + " first.");
@@ -55,11 +55,11 @@ final class MockFormFields {
         return text;
     }
 
-    static int number(Context context, String name) {
+    public static int number(Context context, String name) {
         return number(text(context, name), name);
     }
 
-    static int number(@Nullable String field, String name) {
+    public static int number(@Nullable String field, String name) {
         return Optional.ofNullable(field)
                 .filter(text -> text.matches("\\d{1,4}"))
                 .map(Integer::parseInt)
@@ -77,13 +77,13 @@ final class MockFormFields {
     }
 
     /// The field `time`: a [#growth], or the problem's bound.
-    static Costs time(RoundExerciseRequest request) {
+    public static Costs time(RoundExerciseRequest request) {
         return asBound(request, "time", Bound::isTime, said -> new ComplexityClaim(said, "", ""))
                 .orElseGet(() -> new Costs(growth(request.context(), "time"), ""));
     }
 
     /// The field `space`: a [#growth], the problem's bound, or its own variable, such as `amount`.
-    static Costs space(RoundExerciseRequest request) {
+    public static Costs space(RoundExerciseRequest request) {
         Optional<String> factor = request.mock()
                 .problem(request.item())
                 .flatMap(problem -> problem.complexity().spaceFactor())
@@ -107,7 +107,7 @@ final class MockFormFields {
                 .map(problem -> Costs.of(claim.apply(said), ComplexityGoal.of(problem)));
     }
 
-    static Submission submission(RoundExerciseState item, Language language, String source) {
+    public static Submission submission(RoundExerciseState item, Language language, String source) {
         try {
             return Submission.of(item.exercise().slug(), language, source);
         } catch (IllegalArgumentException e) {
@@ -117,7 +117,7 @@ final class MockFormFields {
     }
 
     /// The grades and comment of a loop's interviewer, or of a friend.
-    static MockEvent interviewerGrades(Context context, MockContext mocks, RoundState round) {
+    public static MockEvent interviewerGrades(Context context, MockContext mocks, RoundState round) {
         if (!round.ended()) {
             throw HttpErrors.conflict("Not now", "You can grade a round when it's over.");
         }
@@ -126,7 +126,7 @@ final class MockFormFields {
     }
 
     /// One grade for each criterion of the round's rubric.
-    static Map<String, Grade> grades(Context context, MockContext mocks, RoundState round) {
+    public static Map<String, Grade> grades(Context context, MockContext mocks, RoundState round) {
         String type = round.plan().type().id();
         Rubric rubric = mocks.rubric(round)
                 .orElseThrow(() -> HttpErrors.conflict(

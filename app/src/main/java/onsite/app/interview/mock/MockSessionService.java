@@ -65,7 +65,7 @@ public record MockSessionService(
     }
 
     /// The latest attempt at a round of a loop.
-    Optional<RoundState> round(InterviewLoopState loop, int number) {
+    public Optional<RoundState> round(InterviewLoopState loop, int number) {
         return Optional.ofNullable(loop.rounds().get(number)).flatMap(this::round);
     }
 
@@ -92,7 +92,7 @@ public record MockSessionService(
     }
 
     /// The earlier attempts at a loop's rounds, oldest first.
-    List<RoundState> replaced(InterviewLoopState loop) {
+    public List<RoundState> replaced(InterviewLoopState loop) {
         return loop.replaced().stream().flatMap(id -> round(id).stream()).toList();
     }
 
@@ -155,20 +155,20 @@ public record MockSessionService(
     }
 
     /// A round's result; for a running round, as if it ended now.
-    RoundResult result(RoundState round) {
+    public RoundResult result(RoundState round) {
         return results().of(round);
     }
 
     /// How long the candidate can still undo the end of a round. Once its reading has begun, they can't, because no
     /// reader would see what they add.
-    Duration undoEndWithin(RoundState round) {
+    public Duration undoEndWithin(RoundState round) {
         return scores().reading(round).filter(Reading::hasBegun).isPresent()
                 ? Duration.ZERO
                 : round.undoEndWithin(clock.instant());
     }
 
     /// The latest accepted submission.
-    Optional<Attempt> accepted(RoundExerciseState item) {
+    public Optional<Attempt> accepted(RoundExerciseState item) {
         return scores().attempts(item).reversed().stream()
                 .filter(Attempt::accepted)
                 .findFirst();
@@ -185,7 +185,7 @@ public record MockSessionService(
     }
 
     /// Returns the event's sequence number.
-    int add(RoundState round, MockEvent event) {
+    public int add(RoundState round, MockEvent event) {
         if (!(event instanceof MockEvent.Notes)) {
             answerDrafts().record(round.id());
         }
@@ -198,7 +198,7 @@ public record MockSessionService(
     }
 
     /// Oldest first.
-    List<RoundState> all() {
+    public List<RoundState> all() {
         return log().startingWith(Kind.ROUND).stream()
                 .flatMap(events -> RoundState.of(events).stream())
                 .toList();

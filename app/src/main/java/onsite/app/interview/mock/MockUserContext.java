@@ -7,7 +7,7 @@ import java.util.function.Function;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.context.Workspace;
-import onsite.app.platform.practice.ExerciseRegistry;
+import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.roundformats.Room;
 import onsite.app.platform.rounds.InterviewLoopState;
 import onsite.app.platform.rounds.RoundExerciseState;
@@ -25,29 +25,29 @@ import onsite.exercise.interview.Question;
 import onsite.interviewer.Brief;
 
 /// One candidate's mock interviews: their sessions, and the content that their rounds ask.
-record MockUserContext(MockContext mocks, UserContext user, MockSessionService sessions) {
-    AppContext app() {
+public record MockUserContext(MockContext mocks, UserContext user, MockSessionService sessions) {
+    public AppContext app() {
         return mocks.app();
     }
 
-    RoundExercisePicker draws() {
+    public RoundExercisePicker draws() {
         return new RoundExercisePicker(app().interview(), user, app().random());
     }
 
-    StoryMatcher stories() {
+    public StoryMatcher stories() {
         return new StoryMatcher(this, user.journal().entries(JournalEntryKind.STORY));
     }
 
-    RoundState round(Context context) {
+    public RoundState round(Context context) {
         return find(context, sessions::round);
     }
 
-    InterviewLoopState loop(Context context) {
+    public InterviewLoopState loop(Context context) {
         return find(context, sessions::loop);
     }
 
     /// The loop that an interviewer's link points to.
-    InterviewLoopState behind(Context context) {
+    public InterviewLoopState behind(Context context) {
         return find(context, sessions::behind);
     }
 
@@ -60,7 +60,7 @@ record MockUserContext(MockContext mocks, UserContext user, MockSessionService s
     }
 
     /// Whether a person is connected as the interviewer of the round's loop.
-    boolean hasInterviewer(RoundState round) {
+    public boolean hasInterviewer(RoundState round) {
         return round.plan()
                 .loop()
                 .filter(id -> mocks.live().has(id, RoomPresenceRegistry.Side.INTERVIEWER))
@@ -68,7 +68,7 @@ record MockUserContext(MockContext mocks, UserContext user, MockSessionService s
     }
 
     /// The POST URL that starts the current exercise on its own page, if it has one.
-    Optional<String> entrance(RoundState round) {
+    public Optional<String> entrance(RoundState round) {
         return round.current()
                 .filter(item ->
                         !round.ended() && item.room().isEmpty() && item.notes().isBlank())
@@ -77,17 +77,17 @@ record MockUserContext(MockContext mocks, UserContext user, MockSessionService s
                         + level(round).id());
     }
 
-    Optional<Room.OwnPage> ownPage(RoundExerciseState item) {
+    public Optional<Room.OwnPage> ownPage(RoundExerciseState item) {
         return mocks.formats().room(item.plan()) instanceof Room.OwnPage page ? Optional.of(page) : Optional.empty();
     }
 
     /// Empty if the item's format has no script, or its exercise no longer exists.
-    Optional<Brief> brief(RoundState round, RoundExerciseState item) {
+    public Optional<Brief> brief(RoundState round, RoundExerciseState item) {
         Optional<Workspace> work = workspace(round, item);
         return brief(item, work.map(Workspace::stage).orElse(1), work.flatMap(Workspace::language));
     }
 
-    Optional<Brief> brief(RoundState round, RoundExerciseState item, int stage) {
+    public Optional<Brief> brief(RoundState round, RoundExerciseState item, int stage) {
         return brief(item, stage, workspace(round, item).flatMap(Workspace::language));
     }
 
@@ -101,14 +101,14 @@ record MockUserContext(MockContext mocks, UserContext user, MockSessionService s
     }
 
     /// Empty for a coding problem or a question, and if the exercise no longer exists.
-    Optional<Workspace> workspace(RoundState round, RoundExerciseState item) {
+    public Optional<Workspace> workspace(RoundState round, RoundExerciseState item) {
         return mocks.features().stream()
                 .flatMap(feature -> feature.workspace(app(), user, round, item).stream())
                 .findFirst();
     }
 
     /// Whether the interviewer belongs on this exercise's own page right now.
-    boolean isDiscussing(RoundState round, ExerciseId exercise) {
+    public boolean isDiscussing(RoundState round, ExerciseId exercise) {
         return round.runningSince().isPresent()
                 && round.current()
                         .filter(item -> !item.isProblem() && item.exercise().equals(exercise))
@@ -117,7 +117,7 @@ record MockUserContext(MockContext mocks, UserContext user, MockSessionService s
     }
 
     /// The editor that serves as the round's room. It only has the drafts of the newest round on an exercise.
-    Optional<Workspace.InEditor> editor(RoundState round) {
+    public Optional<Workspace.InEditor> editor(RoundState round) {
         return round.current()
                 .filter(item -> isDiscussing(round, item.exercise()))
                 .filter(item ->
@@ -125,28 +125,28 @@ record MockUserContext(MockContext mocks, UserContext user, MockSessionService s
                 .flatMap(item -> new CandidateWork(this, round, item).editor());
     }
 
-    Level level(RoundState round) {
+    public Level level(RoundState round) {
         Optional<InterviewLoopState> loop = round.plan().loop().flatMap(sessions::loop);
         return loop.map(it -> it.loop().level()).orElseGet(draws()::level);
     }
 
-    Optional<ExerciseInfo> exercise(RoundExerciseState item) {
+    public Optional<ExerciseInfo> exercise(RoundExerciseState item) {
         return user.exercises().find(item.exercise());
     }
 
-    String name(RoundExerciseState item) {
+    public String name(RoundExerciseState item) {
         return exercise(item)
                 .map(ExerciseInfo::name)
                 .orElse(item.exercise().slug().text());
     }
 
     /// Empty if the item isn't a coding problem, or is no longer in the catalog.
-    Optional<Problem> problem(RoundExerciseState item) {
+    public Optional<Problem> problem(RoundExerciseState item) {
         return item.isProblem() ? app().catalog().problem(item.exercise().slug()) : Optional.empty();
     }
 
     /// The source of the item's last submission.
-    Optional<String> submitted(RoundExerciseState item) {
+    public Optional<String> submitted(RoundExerciseState item) {
         return item.submissions().reversed().stream()
                 .flatMap(sent -> user.journal().history().find(sent.id()).stream())
                 .map(stored -> String.join("\n", stored.submission().files().values()))
@@ -154,21 +154,21 @@ record MockUserContext(MockContext mocks, UserContext user, MockSessionService s
     }
 
     /// The source of the item's most recently edited draft.
-    Optional<String> draft(RoundState round, RoundExerciseState item) {
+    public Optional<String> draft(RoundState round, RoundExerciseState item) {
         return sessions.codes(round, item).stream()
                 .findFirst()
                 .map(draft -> draft.text().source());
     }
 
     /// Empty unless the item is in the question bank.
-    Optional<Question> question(RoundExerciseState item) {
+    public Optional<Question> question(RoundExerciseState item) {
         return Optional.of(item.exercise())
                 .filter(id -> id.is(ExerciseId.QUESTION))
                 .map(id -> app().interview().questions().questions().get(id.slug()));
     }
 
     /// The interviewer's notes on a problem or a question; empty lists for other exercises.
-    InterviewerNotes notes(RoundExerciseState item) {
+    public InterviewerNotes notes(RoundExerciseState item) {
         Optional<Question> question = question(item);
         return problem(item)
                 .map(Problem::interview)

@@ -1,7 +1,7 @@
 package onsite.app.interview.mock;
 
 import java.util.Optional;
-import onsite.app.platform.practice.ExerciseRegistry;
+import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.web.PageDraft;
@@ -15,7 +15,7 @@ import onsite.exercise.interview.Question;
 /// @param probed whether the interviewer asks about the answer
 public record QuestionView(
         String name, String asks, String address, String code, String notes, PageDraft draft, boolean probed) {
-    static QuestionView of(MockUserContext mock, RoundState round, RoundExerciseState item) {
+    public static QuestionView of(MockUserContext mock, RoundState round, RoundExerciseState item) {
         Optional<ExerciseInfo> exercise = mock.exercise(item);
         Optional<Question> question = mock.question(item);
         return new QuestionView(

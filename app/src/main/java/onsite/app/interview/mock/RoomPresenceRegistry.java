@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 /// not block.
 public final class RoomPresenceRegistry implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(RoomPresenceRegistry.class);
-    static final String CHANGED = message("changed").toString();
+    public static final String CHANGED = message("changed").toString();
 
     private final Map<Name, Room> rooms = new HashMap<>();
     private final RoomEventRelay others;
@@ -35,7 +35,7 @@ public final class RoomPresenceRegistry implements AutoCloseable {
         CANDIDATE,
         INTERVIEWER;
 
-        Side other() {
+        public Side other() {
             return this == CANDIDATE ? INTERVIEWER : CANDIDATE;
         }
     }
@@ -122,7 +122,7 @@ public final class RoomPresenceRegistry implements AutoCloseable {
     }
 
     /// Broadcasts a short message to every connection in a room, on every server.
-    void tell(SessionId id, String message) {
+    public void tell(SessionId id, String message) {
         Name name = Name.of(id);
         tellHere(name, message);
         others.tell(name, message);
@@ -196,7 +196,7 @@ public final class RoomPresenceRegistry implements AutoCloseable {
         }
     }
 
-    static ObjectNode message(String type) {
+    public static ObjectNode message(String type) {
         return JsonNodeFactory.instance.objectNode().put("type", type);
     }
 

@@ -12,8 +12,8 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.app.platform.context.UserContext;
-import onsite.app.platform.practice.ExerciseRegistry;
 import onsite.app.platform.practice.PracticeSnapshot;
+import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.roundformats.ExerciseDraw;
 import onsite.app.platform.roundformats.RoundFormat;
 import onsite.app.platform.rounds.RoundPlan;
@@ -36,19 +36,19 @@ import onsite.exercise.interview.Level;
 import onsite.exercise.interview.RoundType;
 
 /// Randomly picks the exercises of a loop or a single round for one candidate.
-record RoundExercisePicker(InterviewContent content, UserContext user, RandomGenerator random) {
-    static final int SEEDS = 1_000_000;
+public record RoundExercisePicker(InterviewContent content, UserContext user, RandomGenerator random) {
+    public static final int SEEDS = 1_000_000;
 
     private static final Slug USUAL = new Slug("google");
 
-    Optional<Company> company() {
+    public Optional<Company> company() {
         return target().flatMap(StoredInterviewTarget::company)
                 .or(() -> Optional.of(USUAL))
                 .flatMap(content::company)
                 .or(() -> content.companies().values().stream().findFirst());
     }
 
-    Level level() {
+    public Level level() {
         return user.level();
     }
 
@@ -56,7 +56,7 @@ record RoundExercisePicker(InterviewContent content, UserContext user, RandomGen
         return user.target();
     }
 
-    MockLoop loop(LoopRequest request) {
+    public MockLoop loop(LoopRequest request) {
         return MockLoopGenerator.draw(
                 request, askable().toList(), content.questions().themes(), seen());
     }
@@ -72,7 +72,7 @@ record RoundExercisePicker(InterviewContent content, UserContext user, RandomGen
     /// there aren't enough others.
     ///
     /// @param begun every attempt at every round so far
-    MockLoop.LoopRound again(MockLoop loop, int number, List<RoundState> begun) {
+    public MockLoop.LoopRound again(MockLoop loop, int number, List<RoundState> begun) {
         Set<ExerciseId> seen = new HashSet<>();
         loop.rounds().forEach(round -> round.exercises().forEach(each -> seen.add(each.exercise())));
         begun.forEach(round -> round.items().forEach(each -> seen.add(each.exercise())));
@@ -94,7 +94,7 @@ record RoundExercisePicker(InterviewContent content, UserContext user, RandomGen
         return askable(user.exercises(), languages());
     }
 
-    static Stream<ExerciseInfo> askable(ExerciseRegistry all, Set<Language> languages) {
+    public static Stream<ExerciseInfo> askable(ExerciseRegistry all, Set<Language> languages) {
         ExerciseRegistry suitable = all.in(languages, _ -> false);
         boolean debuggable = suitable.ours().anyMatch(RoundExercisePicker::isForDebugging);
         return suitable.ours()
@@ -142,7 +142,7 @@ record RoundExercisePicker(InterviewContent content, UserContext user, RandomGen
     }
 
     /// A round outside a loop. A coding round is held as the target company holds it.
-    RoundPlan single(RoundFormat format) {
+    public RoundPlan single(RoundFormat format) {
         boolean isCoding = format.countsAs() == RoundType.CODING && format.draw() instanceof ExerciseDraw.AsInLoop;
         Optional<RoundPlan> ofCompany = isCoding ? targetCompany().flatMap(this::codingRound) : Optional.empty();
         return ofCompany.orElseGet(() -> withOneExercise(format));
@@ -173,7 +173,7 @@ record RoundExercisePicker(InterviewContent content, UserContext user, RandomGen
     /// A problem for the rest of a round. It spares those that later rounds need unseen.
     ///
     /// @param ofLoop the company, if the round belongs to a loop
-    ExerciseId extra(Optional<Slug> ofLoop, Set<ExerciseId> drawn) {
+    public ExerciseId extra(Optional<Slug> ofLoop, Set<ExerciseId> drawn) {
         Optional<Company> company = ofLoop.flatMap(content::company).or(this::targetCompany);
         Predicate<ExerciseId> met = met();
         List<ExerciseInfo> left =
@@ -219,7 +219,7 @@ record RoundExercisePicker(InterviewContent content, UserContext user, RandomGen
     }
 
     /// A round that a friend can conduct. It needs the notes that only the format's own kind of exercise has.
-    RoundPlan withFriend(RoundFormat format) {
+    public RoundPlan withFriend(RoundFormat format) {
         RoundPlan drawn = withOneExercise(format);
         String kind = format.kind();
         return drawn.items().getFirst().exercise().is(kind)

@@ -13,10 +13,10 @@ import onsite.exercise.interview.Question;
 import onsite.interviewer.Brief;
 
 /// A request that changes one exercise of a running round, from the candidate or a loop's interviewer.
-record RoundExerciseRequest(Context context, MockUserContext mock, RoundState round, RoundExerciseState item) {
+public record RoundExerciseRequest(Context context, MockUserContext mock, RoundState round, RoundExerciseState item) {
 
     /// Rejects the request if the round is over, or has no such exercise.
-    static RoundExerciseRequest of(Context context, MockUserContext mock, RoundState round, int index) {
+    public static RoundExerciseRequest of(Context context, MockUserContext mock, RoundState round, int index) {
         if (round.ended()) {
             throw HttpErrors.conflict("The round is over", "You can't change a round after it's over.");
         }
@@ -24,7 +24,7 @@ record RoundExerciseRequest(Context context, MockUserContext mock, RoundState ro
     }
 
     /// Rejects the request if the round has no such exercise.
-    static RoundExerciseState item(RoundState round, int index) {
+    public static RoundExerciseState item(RoundState round, int index) {
         if (index < 0 || index >= round.items().size()) {
             throw HttpErrors.notFound(
                     "No such exercise", "This round has " + round.items().size() + " exercises.");
@@ -33,7 +33,7 @@ record RoundExerciseRequest(Context context, MockUserContext mock, RoundState ro
     }
 
     /// Handles a candidate's form with an `item` field, and returns to the round's page.
-    static Handler form(MockContext mocks, Consumer<RoundExerciseRequest> action) {
+    public static Handler form(MockContext mocks, Consumer<RoundExerciseRequest> action) {
         return context -> {
             MockUserContext mock = mocks.user(context);
             RoundState round = mock.round(context);
@@ -42,32 +42,32 @@ record RoundExerciseRequest(Context context, MockUserContext mock, RoundState ro
         };
     }
 
-    int index() {
+    public int index() {
         return item.index();
     }
 
-    void add(MockEvent event) {
+    public void add(MockEvent event) {
         mock.sessions().add(round, event);
     }
 
     /// The same request after the events that it has added.
-    RoundExerciseRequest reloaded() {
+    public RoundExerciseRequest reloaded() {
         RoundState now = mock.round(context);
         return new RoundExerciseRequest(context, mock, now, item(now, index()));
     }
 
-    Brief brief() {
+    public Brief brief() {
         return mock.brief(round, item)
                 .orElseThrow(() -> HttpErrors.conflict(
                         "Nothing prepared", "This exercise has no prepared answers or hints, or no longer exists."));
     }
 
-    Problem problem() {
+    public Problem problem() {
         return mock.problem(item)
                 .orElseThrow(() -> HttpErrors.conflict("No code", "This exercise has no code, or no longer exists."));
     }
 
-    Question question() {
+    public Question question() {
         return mock.question(item)
                 .orElseThrow(() ->
                         HttpErrors.conflict("No question", "This exercise isn't a question, or no longer exists."));

@@ -11,7 +11,7 @@ import onsite.exercise.text.HumanFormat;
 
 /// A round's clock and the stages of its current exercise, as the candidate or an interviewer sees them.
 public record RoundTimer(RoundState round, List<RoundOutline.Stage> stages, Instant now) {
-    static RoundTimer of(MockContext mocks, RoundState round) {
+    public static RoundTimer of(MockContext mocks, RoundState round) {
         return new RoundTimer(
                 round,
                 round.current().map(mocks::stages).orElse(List.of()),

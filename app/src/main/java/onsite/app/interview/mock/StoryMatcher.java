@@ -11,15 +11,15 @@ import onsite.career.story.Story;
 import onsite.exercise.interview.Question;
 
 /// Matches the candidate's behavioral stories to a round's questions.
-record StoryMatcher(MockUserContext mock, JournalEntries<Story> stories) {
+public record StoryMatcher(MockUserContext mock, JournalEntries<Story> stories) {
 
     /// A sentence that lists the matching stories; empty if the question doesn't ask for a story.
-    String of(RoundExerciseState item) {
+    public String of(RoundExerciseState item) {
         return question(item).map(this::of).orElse("");
     }
 
     /// Questions of a round that none of the candidate's stories fits.
-    List<Question> without(RoundState round) {
+    public List<Question> without(RoundState round) {
         List<JournalEntry<Story>> all = stories.current();
         return round.items().stream()
                 .flatMap(item -> question(item).stream())

@@ -17,7 +17,7 @@ import onsite.app.interview.speech.RecordedSession.Leg;
 import onsite.app.interview.speech.RecordedSession.Part;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
-import onsite.app.platform.practice.ExerciseRegistry;
+import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.rounds.MockEvent;
 import onsite.app.platform.rounds.MockEventCodec;
 import onsite.app.platform.rounds.RoundExerciseState;

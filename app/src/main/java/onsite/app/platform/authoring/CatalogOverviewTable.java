@@ -9,7 +9,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import onsite.app.platform.practice.CuratedProblemList;
+import onsite.app.platform.problemlists.CuratedProblemList;
 import onsite.catalog.ExampleSubmission;
 import onsite.catalog.ProblemCatalog;
 import onsite.catalog.guide.GuideCoverage;

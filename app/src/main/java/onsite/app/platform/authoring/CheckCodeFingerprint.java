@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import onsite.app.platform.practice.ContentCheckTask;
+import onsite.app.platform.registry.ContentCheckTask;
 import onsite.catalog.file.Sha256Builder;
 
 /// Hashes the code that a content check runs: the class that calls the engine, and every module that it depends on

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.app.platform.command.CommandContext;
 import onsite.app.platform.command.ProblemFinder;
-import onsite.app.platform.practice.ContentCheckTask;
+import onsite.app.platform.registry.ContentCheckTask;
 import onsite.app.platform.submissions.SharedProgramRunner;
 import onsite.app.platform.terminal.BadInputException;
 import onsite.app.study.lessons.LessonVerifier;

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import onsite.app.platform.practice.ContentCheckTask.Found;
+import onsite.app.platform.registry.ContentCheckTask.Found;
 import onsite.judge.verify.MutationReport;
 import onsite.judge.verify.PackageReport;
 

@@ -2,7 +2,7 @@ package onsite.app.platform.authoring;
 
 import java.util.Optional;
 import java.util.function.Consumer;
-import onsite.app.platform.practice.ContentCheckTask;
+import onsite.app.platform.registry.ContentCheckTask;
 import onsite.exercise.CheckDepth;
 import onsite.exercise.ExerciseId;
 

@@ -1,7 +1,7 @@
 package onsite.app.platform.authoring;
 
 import onsite.app.platform.command.CommandContext;
-import onsite.app.platform.practice.CuratedProblemList;
+import onsite.app.platform.problemlists.CuratedProblemList;
 import onsite.catalog.snapshot.LoadedContent;
 import picocli.CommandLine.Command;
 

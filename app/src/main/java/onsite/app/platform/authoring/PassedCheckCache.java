@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import onsite.app.platform.practice.ContentCheckTask.Inputs;
+import onsite.app.platform.registry.ContentCheckTask.Inputs;
 import onsite.catalog.file.Sha256Builder;
 import onsite.codebase.squash.SquashCatalog;
 import onsite.judge.tests.CpuLimitCalibrator;

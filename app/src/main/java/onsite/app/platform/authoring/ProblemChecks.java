@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import onsite.app.platform.command.CommandContext;
 import onsite.app.platform.editorial.Editorial;
-import onsite.app.platform.practice.ContentCheckTask;
+import onsite.app.platform.registry.ContentCheckTask;
 import onsite.app.platform.submissions.SharedProgramRunner;
 import onsite.catalog.Diagnostic;
 import onsite.catalog.PackageReadResult;

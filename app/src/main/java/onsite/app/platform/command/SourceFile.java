@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import onsite.app.platform.practice.ExerciseRegistry;
+import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.submissions.LanguageLookup;
 import onsite.app.platform.terminal.BadInputException;
 import onsite.app.platform.text.TextFileDecoder;

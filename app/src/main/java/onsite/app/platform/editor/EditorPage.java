@@ -9,7 +9,7 @@ import java.util.Optional;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.RoundPanel;
 import onsite.app.platform.context.UserContext;
-import onsite.app.platform.practice.Lesson;
+import onsite.app.platform.lessons.Lesson;
 import onsite.app.platform.practice.LessonProgress;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.store.StoredSubmission;

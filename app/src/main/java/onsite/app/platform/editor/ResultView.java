@@ -3,14 +3,14 @@ package onsite.app.platform.editor;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import onsite.app.platform.practice.CompilerMessageView;
-import onsite.app.platform.practice.ExerciseRegistry;
 import onsite.app.platform.practice.Recommendation;
+import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.report.GradedSubmission;
 import onsite.app.platform.report.Report;
 import onsite.app.platform.report.ReportBlock;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.store.StoredSubmission;
+import onsite.app.platform.submissions.CompilerMessageView;
 import onsite.app.platform.web.Html;
 import onsite.exercise.Verdict;
 

@@ -45,10 +45,10 @@
         <h2 class="problem-name">${view.exercise().name()}</h2>
         <div class="problem-facts" id="problem-facts" data-fresh>
           @if(editor.solved())<span class="verdict v-ac">${Icons.of("circle-check")}Solved</span>@endif
-          @template.platform.practice.difficulty(difficulty = view.exercise().difficulty())
+          @template.platform.registry.difficulty(difficulty = view.exercise().difficulty())
           <span>${view.exercise().minutes()} min</span>
           <span>${view.exercise().group()}</span>
-          @if(view.lesson().isPresent())@template.platform.practice.lesson-offer(lesson = view.lesson().get(), stuck = view.stuck())@endif
+          @if(view.lesson().isPresent())@template.platform.lessons.lesson-offer(lesson = view.lesson().get(), stuck = view.stuck())@endif
         </div>
         @if(chrome.note().isPresent())@template.platform.web.note(chrome = chrome, note = chrome.note().get())@endif
         <div class="blocks" id="statement-text" data-fresh>${editor.statement()}</div>

@@ -1,5 +1,6 @@
 package onsite.app.platform.practice;
 
+import onsite.app.platform.lessons.Lesson;
 import onsite.app.platform.store.PracticeEntry;
 import onsite.coach.memory.Rating;
 import onsite.exercise.ExerciseId;

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import onsite.app.platform.cards.CustomCardDeck;
 import onsite.catalog.Decks;
 import onsite.coach.memory.StudyDay;
 import onsite.coach.plan.Planner;

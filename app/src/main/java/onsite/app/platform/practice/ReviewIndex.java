@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import onsite.app.platform.cards.CardCounts;
 import onsite.catalog.Decks;
 import onsite.coach.memory.StudyDay;
 import onsite.exercise.Card;

@@ -3,6 +3,7 @@ package onsite.app.platform.practice;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
+import onsite.app.platform.cards.CardCounts;
 import onsite.app.platform.store.SingleEntryCache;
 import onsite.catalog.Decks;
 import onsite.coach.memory.StudyDay;

@@ -9,6 +9,7 @@ import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.function.Function;
+import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.store.CustomExercise;
 import onsite.app.platform.store.PracticeEntry;
 import onsite.app.platform.store.PracticeEntryLog;

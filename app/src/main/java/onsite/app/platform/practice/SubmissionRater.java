@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import onsite.app.platform.registry.ExerciseStage;
 import onsite.app.platform.store.HintLog;
 import onsite.app.platform.store.HintLog.Help;
 import onsite.app.platform.store.HintLog.Step;

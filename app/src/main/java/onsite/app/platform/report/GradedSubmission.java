@@ -1,7 +1,7 @@
 package onsite.app.platform.report;
 
 import java.util.Optional;
-import onsite.app.platform.practice.ExerciseStage;
+import onsite.app.platform.registry.ExerciseStage;
 import onsite.exercise.Judgement;
 import onsite.exercise.Submission;
 import onsite.exercise.TestScope;

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import onsite.app.platform.compat.LegacySpellings;
 import onsite.app.platform.compat.RuleVersion;
-import onsite.app.platform.practice.ExerciseRegistry;
+import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.rounds.MockEventCodec.Default;
 import onsite.app.platform.rounds.MockEventCodec.SkipUnreadable;
 import onsite.app.platform.store.SessionId;

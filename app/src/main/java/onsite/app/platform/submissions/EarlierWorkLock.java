@@ -3,7 +3,7 @@ package onsite.app.platform.submissions;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
-import onsite.app.platform.practice.ExerciseStage;
+import onsite.app.platform.registry.ExerciseStage;
 import onsite.app.platform.rounds.MockRoundHistory;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.store.DraftKey;

@@ -3,7 +3,7 @@ package onsite.app.platform.submissions;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import onsite.app.platform.practice.ExerciseRegistry;
+import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.catalog.text.ErrorText;
 import onsite.exercise.ComplexityClass;
 import onsite.exercise.ExerciseId;

@@ -33,7 +33,7 @@ public sealed interface SubmissionEvent {
     record Explaining(Judgement verdict) implements SubmissionEvent {}
 
     /// The last event. The judgement is already stored.
-    record Judged(Judgement judgement) implements SubmissionEvent {}
+    public record Judged(Judgement judgement) implements SubmissionEvent {}
 
     /// The last event of a submission that has no judgement for now, because Onsite is shutting
     /// down, can't store it, or has no worker for it.

@@ -2,7 +2,6 @@ package onsite.app.platform.submissions;
 
 import java.util.List;
 import java.util.Optional;
-import onsite.app.platform.practice.CompilerMessageView;
 import onsite.app.platform.practice.Recommendation;
 import onsite.app.platform.web.HighlightedDiff;
 import onsite.exercise.Judgement.CaseResult;

@@ -1,7 +1,7 @@
 <%-- Around every result: the verdict, a few words beside it, the next step, and the evidence. --%>
 @import java.util.List
 @import java.util.Optional
-@import onsite.app.platform.practice.CompilerMessageView
+@import onsite.app.platform.submissions.CompilerMessageView
 @import onsite.app.platform.practice.Recommendation
 @import onsite.app.platform.submissions.VerdictBadge
 @import onsite.app.platform.web.Icons

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import onsite.app.platform.practice.CardMarkup;
+import onsite.app.platform.cards.CardMarkup;
 import onsite.app.platform.store.CardAllowance;
 import onsite.app.platform.store.CustomCard;
 import onsite.app.platform.store.Journal;

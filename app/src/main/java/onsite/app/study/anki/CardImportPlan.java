@@ -11,7 +11,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import onsite.app.platform.practice.CardMarkup;
+import onsite.app.platform.cards.CardMarkup;
 import onsite.app.platform.store.CardAllowance;
 import onsite.app.platform.store.CardDeckState;
 import onsite.app.platform.store.CardPicture;

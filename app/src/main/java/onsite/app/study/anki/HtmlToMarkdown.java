@@ -9,7 +9,7 @@ import org.jsoup.nodes.Element;
 import org.jsoup.nodes.Node;
 import org.jsoup.nodes.TextNode;
 
-/// Converts a card's HTML to the Markdown of [onsite.app.platform.practice.CardMarkup].
+/// Converts a card's HTML to the Markdown of [onsite.app.platform.cards.CardMarkup].
 final class HtmlToMarkdown {
     private static final Set<String> LINES = Set.of(
             "div",

@@ -3,7 +3,7 @@ package onsite.app.study.cards;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import onsite.app.platform.practice.CardMarkup;
+import onsite.app.platform.cards.CardMarkup;
 import onsite.exercise.Card;
 import onsite.exercise.Card.Code;
 import onsite.exercise.Card.Side;

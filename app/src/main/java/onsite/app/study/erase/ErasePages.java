@@ -11,7 +11,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
-import onsite.app.platform.practice.LessonCatalog;
+import onsite.app.platform.lessons.LessonCatalog;
 import onsite.app.platform.store.Erasable;
 import onsite.app.platform.web.EraseLink;
 import onsite.app.platform.web.FormParams;

@@ -1,8 +1,8 @@
 package onsite.app.study.guide;
 
 import java.util.List;
-import onsite.app.platform.practice.ProblemQuery;
-import onsite.app.platform.practice.ReferencePage;
+import onsite.app.platform.lessons.ReferencePage;
+import onsite.app.platform.registry.ProblemQuery;
 import onsite.app.platform.web.Html;
 import onsite.exercise.Difficulty;
 

@@ -8,7 +8,7 @@ import java.util.Optional;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.practice.Recommendation;
-import onsite.app.platform.practice.SubmissionProgress;
+import onsite.app.platform.problemlists.SubmissionProgress;
 import onsite.app.platform.store.SingleEntryCache;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.app.platform.web.Routes;

@@ -49,7 +49,7 @@
     <tbody>
     @for(var share : bars.difficulties())
     <tr>
-      <th scope="row"><a href="${share.address()}">@template.platform.practice.difficulty(difficulty = share.difficulty())</a></th>
+      <th scope="row"><a href="${share.address()}">@template.platform.registry.difficulty(difficulty = share.difficulty())</a></th>
       <td class="number">${share.solved()}</td>
       <td class="number">${share.solvedShare()}</td>
       @if(bars.targeted())<td class="number">${share.asked()}</td>@endif

@@ -1,4 +1,4 @@
-@import onsite.app.platform.practice.ReferencePage
+@import onsite.app.platform.lessons.ReferencePage
 @import onsite.app.platform.web.PageLayout
 @import onsite.app.platform.web.Markdown
 @param PageLayout chrome

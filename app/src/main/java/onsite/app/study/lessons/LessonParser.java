@@ -11,7 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import onsite.app.platform.drawing.DiagramSequence;
 import onsite.app.platform.editorial.Editorial;
-import onsite.app.platform.practice.Lesson;
+import onsite.app.platform.lessons.Lesson;
 import onsite.app.platform.web.Html;
 import onsite.app.platform.web.Markdown;
 import onsite.catalog.snapshot.LoadedContent;

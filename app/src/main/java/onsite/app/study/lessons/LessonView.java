@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import onsite.app.platform.practice.Lesson;
+import onsite.app.platform.lessons.Lesson;
 import onsite.app.platform.report.ReportBlock;
 import onsite.app.platform.web.Html;
 import onsite.exercise.Verdict;

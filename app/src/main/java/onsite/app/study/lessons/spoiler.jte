@@ -1,4 +1,4 @@
-@import onsite.app.platform.practice.Lesson
+@import onsite.app.platform.lessons.Lesson
 @import onsite.app.platform.web.PageLayout
 @param PageLayout chrome
 @param Lesson view

@@ -5,10 +5,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import onsite.app.platform.practice.ExerciseRegistry;
-import onsite.app.platform.practice.ExerciseSearch;
-import onsite.app.platform.practice.PracticeArea;
-import onsite.app.platform.practice.SearchIndex;
+import onsite.app.platform.registry.ExerciseRegistry;
+import onsite.app.platform.registry.PracticeArea;
+import onsite.app.platform.search.ExerciseSearch;
+import onsite.app.platform.search.SearchIndex;
 import onsite.app.platform.store.SingleEntryCache;
 import onsite.exercise.ExerciseInfo;
 

@@ -1,5 +1,5 @@
 @import onsite.exercise.text.HumanFormat
-@param onsite.app.platform.practice.FilteredProblemList list
+@param onsite.app.platform.problemlists.FilteredProblemList list
 !{var query = list.query();}
 <details class="more filter" open="${list.filters().stream().anyMatch(filter -> !filter.chosen().isEmpty())}">
   <summary>Filter</summary>

@@ -1,5 +1,5 @@
 @import java.util.Optional
-@param onsite.app.platform.practice.ProblemList list
+@param onsite.app.platform.problemlists.ProblemList list
 @param Optional<onsite.app.platform.store.StoredInterviewTarget> plan
 @if(plan.isEmpty())
 <a href="/plan">Make a plan to follow it</a>

@@ -1,4 +1,4 @@
-@import onsite.app.platform.practice.ExerciseRegistry
+@import onsite.app.platform.registry.ExerciseRegistry
 @param onsite.app.platform.web.PageLayout chrome
 @param onsite.exercise.ExerciseInfo view
 @template.platform.web.layout(chrome = chrome, content = @`

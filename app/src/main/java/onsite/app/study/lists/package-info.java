@@ -2,7 +2,7 @@
 /// candidate's own lists, stars and notes.
 ///
 /// In: the exercises of all features, and the user's progress. Out: pages. A feature places its exercises with a
-/// [onsite.app.platform.practice.PracticeMenuPlacement], or else gets its own tile.
+/// [onsite.app.platform.registry.PracticeMenuPlacement], or else gets its own tile.
 ///
 /// [ListViewBuilder] chooses between thumbnails and rows and which chapters are collapsed, [ExerciseProgress]
 /// decides what counts as done, and [SpellingCorrector] corrects typos.

@@ -1,7 +1,7 @@
 @import onsite.app.platform.store.Erasable
 @import onsite.app.platform.web.EraseLink
-@import onsite.app.platform.practice.ExerciseRegistry
-@import onsite.app.platform.practice.ProblemList
+@import onsite.app.platform.registry.ExerciseRegistry
+@import onsite.app.platform.problemlists.ProblemList
 @import onsite.exercise.text.HumanFormat
 @param onsite.app.platform.web.PageLayout chrome
 @param onsite.app.study.lists.PersonalListPages.Overview view

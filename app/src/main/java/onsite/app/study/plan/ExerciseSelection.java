@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.app.platform.practice.PracticeHistory;
 import onsite.app.platform.practice.PracticeSnapshot;
-import onsite.app.platform.practice.ProblemList;
+import onsite.app.platform.problemlists.ProblemList;
 import onsite.app.platform.store.StoredInterviewTarget;
 import onsite.catalog.guide.Roadmap;
 import onsite.catalog.interview.InterviewContent;

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import onsite.app.platform.practice.ProblemList;
+import onsite.app.platform.problemlists.ProblemList;
 import onsite.app.platform.store.StoredInterviewTarget;
 import onsite.app.platform.web.Form;
 import onsite.app.platform.web.FormParams;

@@ -13,7 +13,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import onsite.app.platform.practice.ProblemList;
+import onsite.app.platform.problemlists.ProblemList;
 import onsite.app.platform.store.StoredInterviewTarget;
 import onsite.career.typed.InputParser;
 import onsite.career.typed.ParseResult;

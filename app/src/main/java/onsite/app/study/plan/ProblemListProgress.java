@@ -1,9 +1,9 @@
 package onsite.app.study.plan;
 
-import onsite.app.platform.practice.ExerciseRegistry;
 import onsite.app.platform.practice.PracticeSnapshot;
-import onsite.app.platform.practice.ProblemList;
-import onsite.app.platform.practice.ProblemQuery;
+import onsite.app.platform.problemlists.ProblemList;
+import onsite.app.platform.registry.ExerciseRegistry;
+import onsite.app.platform.registry.ProblemQuery;
 import onsite.exercise.ExerciseId;
 
 /// The candidate's progress on the problem list that their plan follows.

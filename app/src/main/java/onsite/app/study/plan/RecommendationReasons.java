@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import onsite.app.platform.practice.ProblemList;
+import onsite.app.platform.problemlists.ProblemList;
 import onsite.app.platform.store.DailyTodoList;
 import onsite.app.platform.store.StoredInterviewTarget;
 import onsite.catalog.guide.Roadmap;

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import onsite.app.platform.practice.PracticeSnapshot;
-import onsite.app.platform.practice.ProblemQuery;
+import onsite.app.platform.registry.ProblemQuery;
 import onsite.catalog.ProblemCatalog;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Problem;

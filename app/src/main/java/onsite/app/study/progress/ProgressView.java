@@ -2,9 +2,9 @@ package onsite.app.study.progress;
 
 import java.util.List;
 import java.util.Optional;
-import onsite.app.platform.practice.ExerciseRegistry;
 import onsite.app.platform.practice.PracticeSummary;
 import onsite.app.platform.practice.Recommendation;
+import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.rounds.MedianStageDurations;
 import onsite.coach.loop.InterviewLoop;
 import onsite.coach.readiness.RoundReadiness;

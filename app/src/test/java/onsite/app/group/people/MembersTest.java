@@ -23,7 +23,7 @@ import onsite.app.Ran;
 import onsite.app.RecordedCandidate;
 import onsite.app.TestContent;
 import onsite.app.TestGroup;
-import onsite.app.interview.mock.Seat;
+import onsite.app.interview.friend.Seat;
 import onsite.app.platform.store.JournalEntryKind;
 import onsite.app.platform.store.LoginRateLimiter;
 import onsite.app.platform.store.Member;

@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import onsite.app.ApiClient;
 import onsite.app.TestContent;
-import onsite.app.platform.practice.ExerciseRegistry;
+import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.rounds.ImportedRoundValidator;
 import onsite.app.platform.store.ExportArchive;
 import onsite.app.platform.store.HintLog;

@@ -9,7 +9,7 @@ import java.time.Clock;
 import java.util.List;
 import onsite.app.exercises.labs.LabType;
 import onsite.app.exercises.systemdesign.SystemDesignType;
-import onsite.app.platform.practice.ContentCheckTask.Inputs;
+import onsite.app.platform.registry.ContentCheckTask.Inputs;
 import onsite.app.study.lessons.LessonVerifier;
 import onsite.exercise.Language;
 import onsite.runner.JudgeEnvironment;

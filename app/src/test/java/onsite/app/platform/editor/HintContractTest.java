@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import onsite.app.ContractType;
 import onsite.app.ExerciseContract;
-import onsite.app.platform.practice.ExerciseRegistry;
+import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.rounds.ImportedRoundValidator;
 import onsite.app.platform.store.ExportArchive;
 import onsite.app.platform.store.HintLog;

@@ -20,6 +20,7 @@ import onsite.app.TestContent;
 import onsite.app.interview.mock.MockSessionService;
 import onsite.app.interview.reading.ScriptedReader;
 import onsite.app.platform.context.Feature;
+import onsite.app.platform.registry.ExerciseStage;
 import onsite.app.platform.rounds.FirstSight;
 import onsite.app.platform.rounds.MedianStageDurations;
 import onsite.app.platform.rounds.MockRoundHistory;

@@ -8,6 +8,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Random;
 import onsite.app.TestContent;
+import onsite.app.platform.cards.CustomCardDeck;
+import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.store.CustomCard;
 import onsite.app.platform.store.Databases;
 import onsite.app.platform.store.Journal;

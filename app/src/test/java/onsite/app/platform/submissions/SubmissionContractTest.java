@@ -11,7 +11,7 @@ import java.util.Optional;
 import onsite.app.ApiClient;
 import onsite.app.ContractType;
 import onsite.app.ExerciseContract;
-import onsite.app.platform.practice.ExerciseRegistry;
+import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.report.GradedSubmission;
 import onsite.app.platform.report.Report;
 import onsite.app.platform.report.TerminalReport;

@@ -16,7 +16,7 @@ import onsite.app.Ran;
 import onsite.app.Server;
 import onsite.app.TestContent;
 import onsite.app.TestContext;
-import onsite.app.platform.practice.CardMarkup;
+import onsite.app.platform.cards.CardMarkup;
 import onsite.app.platform.store.CardPicture;
 import onsite.app.platform.store.CustomCard;
 import onsite.app.platform.store.Erasable;

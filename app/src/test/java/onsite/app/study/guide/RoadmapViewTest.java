@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.app.TestContent;
-import onsite.app.platform.practice.SubmissionProgress;
+import onsite.app.platform.problemlists.SubmissionProgress;
 import onsite.app.platform.store.SubmissionHistory;
 import onsite.app.study.guide.RoadmapView.TopicStatus;
 import onsite.catalog.ProblemCatalog;

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import onsite.app.TestContent;
-import onsite.app.platform.practice.CuratedProblemList;
+import onsite.app.platform.problemlists.CuratedProblemList;
 import onsite.app.study.historyimport.ProblemListReader.Placement;
 import onsite.app.study.historyimport.ProblemListReader.Unplaced;
 import onsite.exercise.Problem;

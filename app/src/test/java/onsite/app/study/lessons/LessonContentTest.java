@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import onsite.app.TestContent;
-import onsite.app.platform.practice.Lesson;
-import onsite.app.platform.practice.LessonCatalog;
+import onsite.app.platform.lessons.Lesson;
+import onsite.app.platform.lessons.LessonCatalog;
 import org.junit.jupiter.api.Test;
 
 /// Reads the lessons in the content folder. `onsite content check` runs them.

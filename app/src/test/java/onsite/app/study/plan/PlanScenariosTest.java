@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import onsite.app.TestContent;
-import onsite.app.platform.practice.CuratedProblemList;
+import onsite.app.platform.problemlists.CuratedProblemList;
 import onsite.app.platform.store.StoredInterviewTarget;
 import onsite.coach.mock.LoopRequest;
 import onsite.coach.plan.PlanDay;

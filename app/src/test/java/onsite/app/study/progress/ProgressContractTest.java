@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import onsite.app.ContractType;
 import onsite.app.ExerciseContract;
-import onsite.app.platform.practice.ExercisesOfType;
+import onsite.app.platform.registry.ExercisesOfType;
 import onsite.app.platform.store.SessionId;
 import onsite.coach.loop.InterviewSkillArea;
 import onsite.exercise.ExerciseId;

@@ -1,0 +1,216 @@
+package onsite.app.interview.conversation;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import onsite.app.interview.mock.CandidateWork;
+import onsite.app.interview.mock.MockUserContext;
+import onsite.app.interview.mock.RoundExerciseRequest;
+import onsite.app.platform.modelclient.ModelTurns;
+import onsite.app.platform.rounds.InterviewerReply;
+import onsite.app.platform.rounds.MockEvent;
+import onsite.app.platform.rounds.RoundExerciseState;
+import onsite.app.platform.rounds.RoundState;
+import onsite.app.platform.store.CodeSnapshots;
+import onsite.interviewer.Brief;
+import onsite.interviewer.CandidateMessage;
+import onsite.interviewer.Costs;
+import onsite.interviewer.Hearing;
+import onsite.interviewer.Intent;
+import onsite.interviewer.InterviewPolicy;
+import onsite.interviewer.Line;
+import onsite.interviewer.Move;
+import onsite.interviewer.Narrator;
+import onsite.interviewer.Observation;
+import onsite.interviewer.QuestionPolicy;
+import onsite.interviewer.Reply;
+import onsite.interviewer.Situation;
+import onsite.interviewer.TurnLoop;
+import onsite.interviewer.TurnResult;
+import onsite.interviewer.Utterance;
+import onsite.interviewer.WorkMessage;
+import onsite.interviewer.WorkPolicy;
+
+/// Has the interviewer of a mock round take one turn, and stores it. A reply blocks until the model has answered, if
+/// there is one.
+public final class InterviewerTurn {
+    private final RoundExerciseRequest request;
+    private final MockUserContext mock;
+    private final RoundState round;
+    private final RoundExerciseState item;
+    private final Situations situations;
+    private final CandidateWork work;
+
+    /// The candidate types on while a model thinks.
+    private final CodeSnapshots.Code code;
+
+    public InterviewerTurn(RoundExerciseRequest request) {
+        this.request = request;
+        this.mock = request.mock();
+        this.round = request.round();
+        this.item = request.item();
+        this.situations = new Situations(mock, round, item);
+        this.work = new CandidateWork(mock, round, item);
+        this.code = work.snapshot();
+    }
+
+    /// For an exercise that has a script.
+    public void replyTo(CandidateMessage message) {
+        replyTo(now -> WorkMessage.of(message, now));
+    }
+
+    /// For a message whose claims come in fields of their own.
+    public void replyTo(WorkMessage message) {
+        replyTo(_ -> message);
+    }
+
+    private void replyTo(Function<Situation, WorkMessage> message) {
+        Brief brief = request.brief();
+        Situation now = situations.ofWork(brief);
+        var policy = WorkPolicy.hearing(now, situations.facts(brief), message.apply(now), mock.hasInterviewer(round));
+        store(loop(policy).reply());
+    }
+
+    /// For a question round.
+    ///
+    /// @param follows whether the sender shows the interviewer's lines
+    public void hear(Utterance said, boolean follows) {
+        store(loop(new QuestionPolicy(situations.ofQuestion(request.question()), said, follows))
+                .reply());
+    }
+
+    /// Speaks up if there's a reason to.
+    ///
+    /// @param quiet whether the candidate has stopped speaking
+    /// @return whether it did
+    public boolean interject(boolean quiet) {
+        if (round.paused() || mock.hasInterviewer(round)) {
+            return false;
+        }
+        Optional<TurnResult> turn = waiting().flatMap(policy -> loop(policy).interject(quiet));
+        // The candidate, or another tab, may have spoken while the judge or the model worked.
+        if (turn.isEmpty() || request.reloaded().item().hasTalkedSince(item)) {
+            return false;
+        }
+        if (turn.get().heard().replacesUnfinished()) {
+            store(turn.get());
+        } else {
+            say(turn.get().reply());
+        }
+        return true;
+    }
+
+    private Optional<InterviewPolicy> waiting() {
+        Optional<Brief> brief = mock.brief(round, item);
+        if (brief.isEmpty()) {
+            return mock.question(item)
+                    .map(question -> new QuestionPolicy(situations.ofQuestion(question), Utterance.PAUSE, true));
+        }
+        // Every event restarts the round's clock.
+        Instant active = Stream.concat(round.runningSince().stream(), work.editedAt().stream())
+                .max(Instant::compareTo)
+                .orElseThrow();
+        Duration quiet = Duration.between(active, mock.app().now());
+        return Optional.of(WorkPolicy.waiting(situations.ofWork(brief.get()), situations.facts(brief.get()), quiet));
+    }
+
+    private TurnLoop loop(InterviewPolicy policy) {
+        List<Duration> failureAges = item.replies().entrySet().stream()
+                .filter(each -> !each.getValue().failure().isEmpty())
+                .map(each -> item.used().minus(item.at(each.getKey())))
+                .toList();
+        return new TurnLoop(policy, ModelTurns.of(request.context(), mock.app().ownModel(), failureAges));
+    }
+
+    /// Answers a question that the candidate picked from the suggestions.
+    public void answer(int fact) {
+        List<Integer> facts = List.of(fact);
+        Reply reply = Reply.of(Move.ANSWER, "")
+                .withFacts(facts)
+                .withAnswer(request.brief().answers(facts));
+        add(new MockEvent.Asked(
+                item.index(),
+                "",
+                OptionalInt.of(fact),
+                Optional.empty(),
+                Optional.empty(),
+                stored(TurnResult.unprompted(reply))));
+    }
+
+    public void askForApproach() {
+        if (latest().move() != Move.ASK_APPROACH) {
+            say(Narrator.askForApproach(item.plan().traced()));
+        }
+    }
+
+    public void askForTest() {
+        if (!latest().topic().equals(Narrator.OWN_TEST)) {
+            say(Narrator.askForTest(item.plan().traced()));
+        }
+    }
+
+    private Line latest() {
+        return InterviewConversation.of(mock, round, item).transcript().latest();
+    }
+
+    private void store(TurnResult turn) {
+        Hearing heard = turn.heard();
+        Optional<Costs> claimed = heard.all(Observation.Complexity.class).stream()
+                .map(Observation.Complexity::costs)
+                .findFirst();
+        if (heard.intent() == Intent.APPROACH) {
+            add(new MockEvent.Approach(item.index(), heard.text(), claimed.orElse(Costs.NONE), stored(turn)));
+        } else {
+            add(MockEvent.Asked.typed(item.index(), heard.text(), heard.intent(), stored(turn)));
+            claimed.ifPresent(costs -> request.add(
+                    new MockEvent.Complexity(item.index(), item.stated().updatedBy(costs))));
+        }
+        if (heard.replacesUnfinished()) {
+            request.add(new MockEvent.Withdrawn(item.index(), item.latestSeq()));
+        }
+        follow(turn.reply());
+    }
+
+    private void say(Reply reply) {
+        add(new MockEvent.Said(item.index(), reply.words(), stored(TurnResult.unprompted(reply))));
+        follow(reply);
+    }
+
+    private static Optional<InterviewerReply> stored(TurnResult turn) {
+        return Optional.of(InterviewerReply.of(turn));
+    }
+
+    /// Stores the turn's event, and the code at that moment.
+    private void add(MockEvent event) {
+        int seq = mock.sessions().add(round, event);
+        mock.user()
+                .journal()
+                .codeSnapshots()
+                .keep(round.conversation(item.index()), seq, code, mock.app().now());
+    }
+
+    /// Gives the hint, or moves to the stage, that a reply calls for.
+    private void follow(Reply reply) {
+        if (reply.move() == Move.HINT) {
+            request.brief()
+                    .nextHint(item::hasHint)
+                    .ifPresent(hint -> request.add(new MockEvent.Hint(item.index(), OptionalInt.of(hint), true)));
+        }
+        if (!item.isProblem()) {
+            return;
+        }
+        // A friend says "go ahead" on the call.
+        boolean sentToWork = mock.hasInterviewer(round)
+                && request.reloaded().item().approach().isPresent();
+        int stage = CodingStage.after(sentToWork ? Move.GO_AHEAD : reply.move())
+                .map(CodingStage::index)
+                .orElse(0);
+        if (item.stage() < stage && stage < mock.mocks().stages(item).size()) {
+            request.add(new MockEvent.Stage(item.index(), stage));
+        }
+    }
+}

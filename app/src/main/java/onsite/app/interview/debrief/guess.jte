@@ -1,0 +1,9 @@
+@import onsite.app.platform.web.PageLayout
+@import onsite.app.platform.web.Icons
+@param PageLayout chrome
+@param onsite.app.interview.debrief.RoundDebrief.Guess view
+@template.platform.rounds.guess(chrome = chrome, view = view.guess(), more = @`
+  @if(view.undoMillis() > 0)
+  <form method="post" action="${view.address()}/resume" class="row" id="undo-end"><span class="hint-line">Ended it by mistake?</span><button class="small">${Icons.of("undo-2")}Undo</button></form>
+  @endif
+`)

@@ -1,0 +1,200 @@
+package onsite.app.interview.friend;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import onsite.app.interview.friend.InterviewerBriefBuilder.Brief;
+import onsite.app.interview.friend.SharedRoundView.Prompt;
+import onsite.app.interview.friend.SharedRoundView.Shown;
+import onsite.app.interview.mock.CodingView;
+import onsite.app.interview.mock.RoundTimer;
+import onsite.app.platform.drawing.DesignCanvas;
+import onsite.app.platform.rounds.RoundExerciseState;
+import onsite.app.platform.rounds.RoundState;
+import onsite.app.platform.submissions.ProblemStatement;
+import onsite.app.platform.web.Html;
+import onsite.app.platform.web.Markdown;
+import onsite.coach.mock.RoundResult;
+import onsite.coach.mock.RoundVote;
+import onsite.coach.session.ScoreRow;
+import onsite.exercise.InterviewerNotes;
+import onsite.exercise.InterviewerNotes.Question;
+import onsite.exercise.Judgement;
+import onsite.exercise.Language;
+import onsite.exercise.Problem;
+import onsite.exercise.interview.Grade;
+import onsite.exercise.interview.RoundOutline;
+import onsite.exercise.text.HumanFormat;
+import onsite.systemdesign.DiagramShapeExtractor;
+
+/// Builds each participant's view of a round with a friend.
+record SharedRoundViewBuilder(SharedRoundAccess rounds, InterviewerBriefBuilder briefs) {
+    SharedRoundView.Seat seat(RoundWithFriend shared) {
+        return new SharedRoundView.Seat(
+                shared.address(),
+                shared.title(),
+                shared.side().id(),
+                shared.host(),
+                shared.other(),
+                rounds.mocks().live().has(shared.id(), shared.side().other()),
+                shared.phase(rounds.app().now()).id(),
+                shared.stamp());
+    }
+
+    /// Such as `Coding round, 45 minutes`. It doesn't name the question.
+    static String subject(RoundWithFriend shared) {
+        return (shared.isCoding() ? "Coding" : "System design")
+                + " round, "
+                + shared.round().plan().minutes()
+                + " minutes";
+    }
+
+    SharedRoundView room(RoundWithFriend shared, SharedRoundView.Access access) {
+        Brief brief = briefs.of(shared);
+        boolean seesTask = shared.interviews() || shared.events() > 0;
+        return new SharedRoundView(
+                seat(shared),
+                shared.round().paused(),
+                seesTask ? Optional.of(task(brief)) : Optional.empty(),
+                shared.isCoding() ? Language.PROGRAMMING : List.of(),
+                shared.link().language(),
+                shown(shared.item(), brief.secrets()),
+                shared.run().map(run -> rounds.app().results().view(run, brief.problem())),
+                shared.run()
+                        .flatMap(run ->
+                                run.submission().files().values().stream().findFirst()),
+                shared.interviews() ? Optional.of(guide(shared, brief)) : Optional.empty(),
+                access);
+    }
+
+    private static SharedRoundView.Task task(Brief brief) {
+        Optional<Problem> problem = brief.problem();
+        return new SharedRoundView.Task(
+                brief.name(),
+                problem.map(it -> ProblemStatement.of(it, brief.asks())),
+                problem.isPresent() ? Html.NONE : Markdown.render(brief.asks()),
+                problem.map(CodingView::sampleInput).orElse(""));
+    }
+
+    private static List<Shown> shown(RoundExerciseState item, InterviewerNotes secrets) {
+        SortedMap<Integer, Shown> shown = new TreeMap<>();
+        item.said().forEach(it -> shown.put(it.seq(), new Shown(false, Markdown.render(it.text()))));
+        for (RoundExerciseState.Hint hint : item.hints()) {
+            if (hint.index() < secrets.hints().size()) {
+                String text = secrets.hints().get(hint.index());
+                shown.put(hint.seq(), new Shown(true, Markdown.render(text)));
+            }
+        }
+        return List.copyOf(shown.values());
+    }
+
+    private SharedRoundView.Guide guide(RoundWithFriend shared, Brief brief) {
+        RoundState round = shared.round();
+        RoundExerciseState item = shared.item();
+        InterviewerNotes secrets = brief.secrets();
+        var timer = RoundTimer.of(rounds.mocks(), round);
+        return new SharedRoundView.Guide(
+                timer,
+                timer.stage().map(RoundOutline.Stage::lookedFor).orElse(List.of()),
+                prompts(shared, secrets.clarifications(), SharedRoundActions::answer),
+                IntStream.range(0, secrets.hints().size())
+                        .mapToObj(i -> new Prompt(
+                                i, Html.NONE, Markdown.render(secrets.hints().get(i)), item.hasHint(i)))
+                        .toList(),
+                prompts(shared, secrets.followUps(), Question::question),
+                secrets.signals(),
+                picture(brief.reference()),
+                rounds.mocks().rubric(round));
+    }
+
+    /// @param written the text that the candidate sees for a question
+    private static List<Prompt> prompts(
+            RoundWithFriend shared, List<Question> questions, Function<Question, String> written) {
+        List<Prompt> prompts = new ArrayList<>();
+        for (Question question : questions) {
+            prompts.add(new Prompt(
+                    prompts.size(),
+                    Markdown.render(question.question()),
+                    Markdown.render(question.answer()),
+                    SharedRoundActions.isShown(shared, written.apply(question))));
+        }
+        return prompts;
+    }
+
+    /// Empty if the text has no parts, or isn't YAML.
+    static Optional<DesignCanvas> picture(String text) {
+        int parts = DiagramShapeExtractor.names(text).size();
+        if (parts == 0 || parts > SharedDiagramRoutes.PARTS_MAX || DesignCanvas.isTooLarge(text)) {
+            return Optional.empty();
+        }
+        return Optional.of(DesignCanvas.of(text, "", Map.of()));
+    }
+
+    SharedRoundView.Debrief debrief(RoundWithFriend shared, SharedRoundView.Access access) {
+        Brief brief = briefs.of(shared);
+        RoundState round = shared.round();
+        RoundResult result = rounds.sessions(shared).result(round);
+        boolean graded = !round.interviewer().isEmpty();
+        String work = rounds.text(shared.id(), shared.link().language()).now();
+        return new SharedRoundView.Debrief(
+                seat(shared),
+                brief.name() + ", with " + shared.other(),
+                headline(shared, result),
+                graded ? result.why() : "",
+                round.remark(),
+                rows(shared),
+                !shared.isCoding(),
+                work,
+                shared.isCoding() ? Optional.empty() : picture(work),
+                brief.secrets().signals(),
+                prompts(shared, brief.secrets().followUps(), Question::question),
+                shared.interviews() || shared.link().notesShared()
+                        ? rounds.text(shared.id(), RoundWithFriend.NOTES).now()
+                        : "",
+                shared.link().notesShared(),
+                shared.interviews() ? rounds.mocks().rubric(round) : Optional.empty(),
+                round.interviewer(),
+                access);
+    }
+
+    private static String headline(RoundWithFriend shared, RoundResult result) {
+        if (shared.round().interviewer().isEmpty()) {
+            return shared.interviews()
+                    ? "How did " + shared.other() + " do?"
+                    : shared.other() + " hasn't graded the round yet.";
+        }
+        Grade vote = RoundVote.of(shared.round().interviewer().values());
+        return (shared.interviews() ? "You" : shared.other())
+                + " voted "
+                + vote.label().toLowerCase(Locale.ROOT)
+                + (result.vote().isPresent() ? "." : ", but it doesn't count.");
+    }
+
+    /// The interviewer's grades, then the tests, hints and time that Onsite recorded.
+    private List<ScoreRow> rows(RoundWithFriend shared) {
+        RoundState round = shared.round();
+        RoundExerciseState item = shared.item();
+        List<ScoreRow> rows = new ArrayList<>(rounds.sessions(shared).results().gradeRows(round));
+        if (shared.isCoding()) {
+            List<String> runs = new ArrayList<>();
+            for (RoundExerciseState.Sent sent : item.submissions()) {
+                Optional<Judgement> judgement = rounds.sessions(shared).scores().judgement(sent.id());
+                runs.add(judgement.map(Judgement::label).orElse("No verdict yet") + " at "
+                        + HumanFormat.clock(item.at(sent.seq())));
+            }
+            String tests = runs.isEmpty() ? "Nobody ran the full test suite." : String.join("\n", runs);
+            rows.add(new ScoreRow("Tests", 0, 0, "", tests));
+            int hints = item.hints().size();
+            rows.add(new ScoreRow("Hints", 0, 0, "", hints == 0 ? "None" : hints + " in writing"));
+        }
+        String time = HumanFormat.clock(round.used(rounds.app().now()));
+        rows.add(new ScoreRow("Time", 0, 0, "", time + " of " + round.plan().minutes() + " minutes"));
+        return rows;
+    }
+}

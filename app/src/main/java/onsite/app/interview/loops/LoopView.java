@@ -1,0 +1,249 @@
+package onsite.app.interview.loops;
+
+import io.javalin.http.Context;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import onsite.app.interview.debrief.RoundDebrief;
+import onsite.app.interview.mock.MockUserContext;
+import onsite.app.interview.mock.RoomPresenceRegistry;
+import onsite.app.platform.practice.Recommendation;
+import onsite.app.platform.rounds.InterviewLoopState;
+import onsite.app.platform.rounds.RoundExerciseState;
+import onsite.app.platform.rounds.RoundPlan;
+import onsite.app.platform.rounds.RoundState;
+import onsite.app.platform.web.RequestIdentity;
+import onsite.coach.mock.HiringDecision;
+import onsite.coach.mock.MockLoop.LoopRound;
+import onsite.coach.mock.RoundResult;
+import onsite.exercise.Judgement;
+import onsite.exercise.interview.Company;
+import onsite.exercise.interview.Grade;
+import onsite.exercise.interview.Question;
+import onsite.exercise.text.HumanFormat;
+
+/// The view model of a mock interview loop. A round's result stays hidden until the candidate has guessed it.
+///
+/// @param begun the rounds that have started, in order
+/// @param link the URL of the interviewer's page
+public record LoopView(MockUserContext mock, InterviewLoopState loop, List<RoundState> begun, String link) {
+
+    /// @param address its page's URL; empty until it starts
+    /// @param lines its contents, or how it went
+    /// @param state such as `45 min`, `Paused` or `16 of 20: Yes`
+    /// @param action its button's label; empty unless it's the current round
+    /// @param again whether it has no vote, and can be repeated
+    public record Round(
+            int number,
+            String address,
+            String icon,
+            String name,
+            int minutes,
+            List<String> lines,
+            String state,
+            String action,
+            boolean again,
+            boolean passed) {
+        public boolean next() {
+            return !action.isEmpty();
+        }
+    }
+
+    static LoopView of(Context context, MockUserContext mock, InterviewLoopState loop) {
+        String link = RequestIdentity.link(context, "/interviewer/" + loop.link());
+        return new LoopView(mock, loop, mock.sessions().rounds(loop), link);
+    }
+
+    public List<Round> rounds() {
+        List<Round> rounds = new ArrayList<>();
+        List<RoundState> replaced = mock.sessions().replaced(loop);
+        boolean turn = true;
+        for (LoopRound round : loop.loop().rounds()) {
+            Optional<RoundState> state = begun.stream()
+                    .filter(r -> r.plan().number() == round.number())
+                    .findFirst();
+            List<String> tries = tries(round, replaced);
+            rounds.add(
+                    state.filter(LoopView::isDone).isPresent()
+                            ? done(round, state.get(), tries)
+                            : open(round, state, turn, tries));
+            turn = turn && state.filter(LoopView::isDone).isPresent();
+        }
+        return rounds;
+    }
+
+    public String length() {
+        return HumanFormat.minutes(loop.loop().duration().toMinutes());
+    }
+
+    public boolean interviewerThere() {
+        return mock.mocks().live().has(loop.id(), RoomPresenceRegistry.Side.INTERVIEWER);
+    }
+
+    /// The reasons for the decision; empty until then.
+    public List<String> reasons() {
+        List<String> reasons =
+                new ArrayList<>(decision().map(HiringDecision::reasons).orElse(List.of()));
+        List<String> practice = practiceRounds();
+        if (!reasons.isEmpty() && !practice.isEmpty()) {
+            reasons.add((practice.size() == 1
+                            ? "Round %s was only practice. Its debrief says why."
+                            : "Rounds %s were only practice. Their debriefs say why.")
+                    .formatted(HumanFormat.list(practice)));
+        }
+        return reasons;
+    }
+
+    private List<String> practiceRounds() {
+        return begun.stream()
+                .filter(round ->
+                        round.ended() && mock.sessions().firstSight().of(round).isPractice())
+                .map(round -> String.valueOf(round.plan().number()))
+                .toList();
+    }
+
+    /// Its [#state], for a list that has no room for the reasons.
+    String summary() {
+        return isOver() && !practiceRounds().isEmpty() ? state() + " (partly practice)" : state();
+    }
+
+    /// The recommendation once it's over.
+    public Optional<Recommendation> step() {
+        return isOver() ? mock.user().next().now() : Optional.empty();
+    }
+
+    /// The questions that none of the candidate's stories fits.
+    public List<Question> withoutStory() {
+        return begun.stream()
+                .filter(LoopView::isDone)
+                .flatMap(round -> mock.stories().without(round).stream())
+                .distinct()
+                .toList();
+    }
+
+    public List<String> tips() {
+        return mock.app()
+                .interview()
+                .company(loop.loop().company())
+                .map(Company::tips)
+                .orElse(List.of());
+    }
+
+    private boolean isOver() {
+        return begun.stream().filter(LoopView::isDone).count()
+                >= loop.loop().rounds().size();
+    }
+
+    /// A note that rounds need a reader; empty if none does, or once it's over.
+    public String friend() {
+        boolean words = loop.loop().rounds().stream()
+                .anyMatch(round ->
+                        RoundPlan.of(loop.id(), round).withCurrentRules().needsReader());
+        return !words || isOver()
+                ? ""
+                : "For a hiring decision, your answers need a reader: a language model, any chat, or a friend. You can get one after each round.";
+    }
+
+    /// A line about the earlier tries of a round, if it had any.
+    private List<String> tries(LoopRound round, List<RoundState> replaced) {
+        List<RoundState> earlier = replaced.stream()
+                .filter(each -> each.plan().number() == round.number())
+                .toList();
+        if (earlier.isEmpty()) {
+            return List.of();
+        }
+        String count = earlier.size() == 1 ? "Second try" : "Try " + (earlier.size() + 1);
+        return List.of(count + ". Last time: "
+                + String.join(" ", RoundDebrief.of(mock, earlier.getLast()).headline()));
+    }
+
+    private static boolean isDone(RoundState round) {
+        return round.ended() && round.isRevealed();
+    }
+
+    /// Whether any rounds remain.
+    boolean isOpen() {
+        return begun.stream().filter(RoundState::ended).count()
+                < loop.loop().rounds().size();
+    }
+
+    /// A loop's status, in a few words.
+    public String state() {
+        long over = begun.stream().filter(RoundState::ended).count();
+        int all = loop.loop().rounds().size();
+        return decision()
+                .map(decision -> decision.outcome().label())
+                .orElse(
+                        begun.isEmpty()
+                                ? "Not started"
+                                : over == all ? "All rounds done" : "Round " + (over + 1) + " of " + all);
+    }
+
+    private Optional<HiringDecision> decision() {
+        if (!isOver()) {
+            return Optional.empty();
+        }
+        return Optional.of(new FinishedLoop(mock, loop, begun).decision());
+    }
+
+    private static Round open(LoopRound round, Optional<RoundState> state, boolean turn, List<String> tries) {
+        List<String> lines = new ArrayList<>(round.gaps());
+        lines.addAll(tries);
+        if (round.exercises().size() > 1) {
+            lines.addFirst(HumanFormat.count(round.exercises().size(), "question"));
+        }
+        boolean ended = state.filter(RoundState::ended).isPresent();
+        return new Round(
+                round.number(),
+                state.map(RoundState::address).orElse(""),
+                turn ? "circle-dot" : "circle",
+                round.round().name(),
+                round.round().minutes(),
+                lines,
+                state.map(RoundState::status).orElse(round.round().minutes() + " min"),
+                !turn ? "" : state.isEmpty() ? "Start" : ended ? "See how it went" : "Continue",
+                false,
+                false);
+    }
+
+    private Round done(LoopRound round, RoundState state, List<String> tries) {
+        RoundResult result = mock.sessions().result(state);
+        List<String> lines = new ArrayList<>();
+        if (result.why().isEmpty()
+                && (result.scores().size() == 1
+                        || !result.counts()
+                        || state.plan().needsReader())) {
+            lines.add(String.join(" ", new RoundDebrief(mock, state, result).headline()));
+        }
+        if (!result.why().isEmpty()) {
+            lines.add(result.why());
+        }
+        state.items().forEach(item -> verdict(item).ifPresent(lines::add));
+        if (!state.remark().isEmpty()) {
+            lines.add("Your interviewer: “" + state.remark() + "”");
+        }
+        lines.addAll(tries);
+        return new Round(
+                round.number(),
+                state.address(),
+                result.vote()
+                        .map(vote -> vote.isForHiring() ? "circle-check" : "circle-x")
+                        .orElse("circle-dashed"),
+                round.round().name(),
+                round.round().minutes(),
+                lines,
+                result.counts() ? result.words() : "Doesn't count",
+                "",
+                result.canBeRepeated(),
+                result.vote().filter(Grade::isForHiring).isPresent());
+    }
+
+    private Optional<String> verdict(RoundExerciseState item) {
+        return item.submissions().reversed().stream()
+                .flatMap(sent -> mock.sessions().scores().judgement(sent.id()).stream())
+                .findFirst()
+                .map(Judgement::label)
+                .or(() -> item.isProblem() ? Optional.of("Not submitted") : Optional.empty())
+                .map(label -> mock.name(item) + ": " + label);
+    }
+}

@@ -1,0 +1,62 @@
+@import onsite.app.platform.web.PageLayout
+@import onsite.app.platform.web.Icons
+@import onsite.app.interview.loops.LoopView
+@param PageLayout chrome
+@param LoopView view
+!{var rounds = view.rounds(); var current = rounds.stream().filter(LoopView.Round::next).findFirst();}
+@template.platform.web.layout(chrome = chrome, content = @`
+<div class="page beside debrief">
+  <section aria-labelledby="state">
+    <p class="muted">${view.loop().company()} mock interview, ${view.loop().loop().level().label()}, ${view.length()}</p>
+    <h1 id="state">${rounds.getFirst().address().isEmpty() ? view.loop().company() : view.state()}</h1>
+    @if(!view.reasons().isEmpty())<p class="lead" id="reasons">${String.join(" ", view.reasons())}</p>@endif
+    @if(current.isPresent())
+    !{var next = current.get();}
+    @template.platform.web.panel(
+        eyebrow = "Up next",
+        note = next.minutes() + " min",
+        size = "low",
+        title = next.name(),
+        sketch = onsite.app.platform.web.ExerciseThumbnail.named("mock"),
+        text = next.action().equals("Start") ? "The clock starts right away." : "",
+        actions = @`<form method="post" action="/mocks/${view.loop().id().text()}/rounds/${next.number()}"><button class="primary big" aria-label="${next.action()}: round ${next.number()}">${next.action()}</button></form>`)
+    @elseif(view.step().isPresent())
+    @template.platform.practice.next(next = view.step().get(), size = "low")
+    @endif
+    <ol class="tasks rounds" id="rounds" aria-label="Rounds">@for(var round : rounds)
+      <li class="${round.next() ? "now" : round.passed() ? "passed" : round.icon().equals("circle-x") ? "failed" : null}"><div>
+        ${Icons.of(round.icon())}
+        <p><span class="name">@if(round.address().isEmpty())${round.name()}@else<a href="${round.address()}">${round.name()}</a>@endif</span> @for(String line : round.lines())<span class="hint-line">${line}</span> @endfor</p>
+        <span class="time">${round.state()}</span>
+        @if(round.again())
+        <form method="post" action="/mocks/${view.loop().id().text()}/rounds/${round.number()}">
+          <button class="small" name="again" value="yes" aria-label="Try again: round ${round.number()}">Try again</button>
+        </form>
+        @endif
+      </div></li>
+    @endfor</ol>
+  </section>
+  <aside class="stack wide">
+    @if(!view.withoutStory().isEmpty())
+    <section aria-labelledby="stories"><h2 id="stories">Stories to write</h2>
+    <ul class="shortcuts">@for(var question : view.withoutStory())<li><a href="/stories/new?question=${question.slug().text()}">${question.name()}</a></li>@endfor</ul></section>
+    @endif
+    <section class="stack" aria-labelledby="about">
+    <h2 id="about">${view.friend().isEmpty() ? "About this interview" : "Get a reader"}</h2>
+    @if(!view.friend().isEmpty())<p id="friend" class="muted">${view.friend()}</p>@endif
+    <details class="more" open="${view.interviewerThere()}"><summary>Let a friend interview you</summary>
+      <p>${chrome.visitor().inGroup() ? "Send this address to somebody in your group." : "Have them open this address in another browser window on this computer."} It shows the answers, so don't peek. ${view.interviewerThere() ? "Your interviewer is here." : ""}</p>
+      <p><code id="link">${view.link()}</code></p>
+      <div class="row"><button type="button" class="small" data-copy="link">${Icons.of("copy")}<span class="words">Copy</span></button><a href="${view.link()}" target="_blank" rel="noopener">Open</a></div>
+    </details>
+    @if(!view.tips().isEmpty())
+    <details class="more"><summary>Tips for ${view.loop().company()}</summary><ul class="plain-list">@for(String line : view.tips())<li>${line}</li>@endfor</ul></details>
+    @endif
+    <details class="more"><summary>How Onsite decides</summary>
+      <p>Onsite measures code and drawings. Your words get a vote once a language model or a friend has read them, and a round gets the lowest vote of its parts. Companies don't publish how they decide, so the rules are our own.</p>
+      <p class="hint-line">To get the same questions again, use seed ${view.loop().loop().seed()}.</p>
+    </details>
+    </section>
+  </aside>
+</div>
+`)

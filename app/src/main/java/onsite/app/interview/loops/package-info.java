@@ -1,0 +1,9 @@
+/// The Mock page, and a company's whole loop of rounds.
+///
+/// [MockPages] starts rounds and loops, and [LoopView] shows one. [FinishedLoop] has the hiring decision, which
+/// `onsite.coach.mock` makes. [InterviewerPages] is for a person who conducts the loop, and [LiveSocketRoutes] sends
+/// them the candidate's code as it's typed. [RoundKeeper] stores what no page has asked for.
+@NullMarked
+package onsite.app.interview.loops;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-@import onsite.app.platform.web.PageLayout
-@import onsite.app.interview.mock.RoundInProgressView
-@param PageLayout chrome
-@param RoundInProgressView view
-@template.platform.web.layout(
-    chrome = chrome,
-    script = "session.js",
-    top = @`@template.interview.mock.session-head(view = view)`,
-    content = @`@template.platform.answers.bar(chrome = chrome, round = view.round().paused() ? "" : view.round().id().text())@template.interview.mock.room(view = view)`)

@@ -1,5 +1,0 @@
-@param onsite.app.interview.mock.SharedDiagramRoutes.View view
-<div id="picture">@template.platform.whiteboard.whiteboard(view = view.board())</div>
-<div id="mistakes" role="status" data-broken="${!view.complaint().isEmpty()}">
-  @if(!view.complaint().isEmpty())<p class="hint-line">${view.complaint()}</p>@endif
-</div>

@@ -1,0 +1,109 @@
+package onsite.app.interview.room;
+
+import io.javalin.config.RoutesConfig;
+import io.javalin.http.Context;
+import io.javalin.http.Handler;
+import io.javalin.http.HttpStatus;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import onsite.app.interview.mock.MockContext;
+import onsite.app.interview.mock.MockFormFields;
+import onsite.app.interview.mock.MockUserContext;
+import onsite.app.interview.mock.RoundExerciseRequest;
+import onsite.app.platform.rounds.CandidateTestChecker;
+import onsite.app.platform.rounds.MockEvent;
+import onsite.app.platform.rounds.RoundState;
+import onsite.app.platform.web.HttpErrors;
+import onsite.app.platform.web.Routes;
+import onsite.exercise.Problem;
+import onsite.exercise.interview.Grade;
+
+/// Routes for the candidate's actions in a round, other than running code. Each is a form that works without
+/// JavaScript, and appends one event.
+public record RoundActionRoutes(MockContext mocks) implements Routes {
+    static final String PATH = "/interview/session/{id}/";
+    private static final int TESTS_MAX = 10;
+
+    @Override
+    public void addTo(RoutesConfig routes) {
+        routes.post(PATH + "stage", onItem(this::stage));
+        routes.post(PATH + "item", onItem(request -> new MockEvent.Moved(request.index())));
+        new CandidateMessageRoutes(mocks).addTo(routes);
+        routes.post(PATH + "test", onItem(this::test));
+        new AnswerDraftRoutes(mocks).addTo(routes);
+        routes.post(PATH + "pause", onClock(new MockEvent.Paused(OptionalInt.empty())));
+        routes.post(PATH + "resume", onClock(new MockEvent.Resumed(OptionalInt.empty())));
+        routes.post(PATH + "end", onClock(new MockEvent.Ended(OptionalInt.empty())));
+        routes.post(PATH + "extra", onRound((context, round) -> new ExtraProblem(mocks.user(context), round).draw()));
+        routes.post(PATH + "predict", onRound(this::predict));
+        routes.post(PATH + "grade", onRound(this::grade));
+    }
+
+    private Handler onItem(Function<RoundExerciseRequest, MockEvent> event) {
+        return RoundExerciseRequest.form(mocks, request -> request.add(event.apply(request)));
+    }
+
+    private Handler onRound(BiFunction<Context, RoundState, Optional<MockEvent>> event) {
+        return context -> {
+            MockUserContext mock = mocks.user(context);
+            RoundState round = mock.round(context);
+            event.apply(context, round).ifPresent(it -> mock.sessions().add(round, it));
+            context.redirect(round.address(), HttpStatus.SEE_OTHER);
+        };
+    }
+
+    /// After the end, this only stores a resume that undoes it.
+    private Handler onClock(MockEvent event) {
+        return onRound((context, round) -> {
+            boolean undone = event instanceof MockEvent.Resumed
+                    && !mocks.user(context).sessions().undoEndWithin(round).isZero();
+            return !round.ended() || undone ? Optional.of(event) : Optional.empty();
+        });
+    }
+
+    private MockEvent stage(RoundExerciseRequest request) {
+        int next = request.item().stage() + 1;
+        if (next >= mocks.stages(request.item()).size()) {
+            throw HttpErrors.conflict("Last stage", "There is no stage after this one.");
+        }
+        return new MockEvent.Stage(request.index(), next);
+    }
+
+    private MockEvent test(RoundExerciseRequest request) {
+        Problem problem = request.problem();
+        if (request.item().tests().size() >= TESTS_MAX) {
+            throw HttpErrors.conflict("Too many tests", "You can add up to " + TESTS_MAX + " tests.");
+        }
+        String text = MockFormFields.required(request.context(), "input", "an input");
+        String expected = MockFormFields.required(request.context(), "expected", "the answer you expect");
+        String input = mocks.app().inputCheck().inputs(problem, text, 1).getFirst();
+        String trace = MockFormFields.text(request.context(), "trace");
+        if (!trace.isEmpty() && !CandidateTestChecker.isTrace(trace)) {
+            throw HttpErrors.unprocessable(
+                    "Trace too short",
+                    "Go through your code on this input, and write down your variables at each step.");
+        }
+        return new MockEvent.Test(request.index(), input, expected, trace);
+    }
+
+    /// The page sends one `guess`. Scripts may send a grade for each criterion instead.
+    private Optional<MockEvent> predict(Context context, RoundState round) {
+        if (!round.ended() || round.guess().isPresent()) {
+            throw HttpErrors.conflict("Not now", "You can guess only once, after the round.");
+        }
+        Optional<Grade> guess = Grade.of(MockFormFields.text(context, "guess"));
+        Map<String, Grade> grades = guess.isPresent() ? Map.of() : MockFormFields.grades(context, mocks, round);
+        return Optional.of(new MockEvent.Predicted(OptionalInt.empty(), guess, grades));
+    }
+
+    private Optional<MockEvent> grade(Context context, RoundState round) {
+        if (round.guess().isEmpty()) {
+            throw HttpErrors.conflict("Not now", "Guess how it went first.");
+        }
+        return Optional.of(
+                new MockEvent.Graded(MockFormFields.grades(context, mocks, round), "self", Optional.empty()));
+    }
+}

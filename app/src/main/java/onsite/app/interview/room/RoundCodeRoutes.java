@@ -1,0 +1,171 @@
+package onsite.app.interview.room;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.javalin.config.RoutesConfig;
+import io.javalin.http.Context;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import onsite.app.interview.conversation.CodingStage;
+import onsite.app.interview.conversation.InterviewerTurn;
+import onsite.app.interview.mock.MockContext;
+import onsite.app.interview.mock.MockFormFields;
+import onsite.app.interview.mock.MockUserContext;
+import onsite.app.interview.mock.RoomPresenceRegistry;
+import onsite.app.interview.mock.RoundExerciseRequest;
+import onsite.app.platform.context.UserContext;
+import onsite.app.platform.rounds.MockEvent;
+import onsite.app.platform.rounds.RoundExerciseState;
+import onsite.app.platform.rounds.RoundPlan;
+import onsite.app.platform.rounds.RoundState;
+import onsite.app.platform.store.DraftKey;
+import onsite.app.platform.store.SubmissionId;
+import onsite.app.platform.submissions.DraftRequestHandler;
+import onsite.app.platform.text.RecordJson;
+import onsite.app.platform.web.HttpErrors;
+import onsite.app.platform.web.RequestBody;
+import onsite.app.platform.web.Routes;
+import onsite.coach.mock.StatedCost;
+import onsite.coach.mock.TargetComplexity;
+import onsite.exercise.ComplexityClass;
+import onsite.exercise.Language;
+import onsite.exercise.Submission;
+import onsite.exercise.TestScope;
+import onsite.exercise.interview.RoundType;
+import org.jspecify.annotations.Nullable;
+
+/// Routes that save a round's code, run it on the candidate's own tests, and submit it.
+public record RoundCodeRoutes(MockContext mocks) implements Routes {
+    @Override
+    public void addTo(RoutesConfig routes) {
+        routes.put(RoundActionRoutes.PATH + "code", this::keep);
+        routes.get(RoundActionRoutes.PATH + "code", mocks.withUser(this::code));
+        routes.get(RoundActionRoutes.PATH + "code/earlier", mocks.withUser(this::earlier));
+        routes.post(RoundActionRoutes.PATH + "run", context -> run(context, true));
+        routes.post(RoundActionRoutes.PATH + "submit", context -> run(context, false));
+    }
+
+    /// The request whose JSON body has an `item`.
+    private RoundExerciseRequest request(Context context, ObjectNode body) {
+        MockUserContext mock = mocks.user(context);
+        return RoundExerciseRequest.of(
+                context,
+                mock,
+                mock.round(context),
+                body.path("item").isInt() ? body.path("item").intValue() : -1);
+    }
+
+    private static Language language(@Nullable String id) {
+        return Optional.ofNullable(id)
+                .flatMap(Language::of)
+                .orElseThrow(() -> HttpErrors.unprocessable("Unknown language", "Use " + Language.IDS + "."));
+    }
+
+    private void keep(Context context) {
+        ObjectNode body = DraftRequestHandler.body(context);
+        RoundExerciseRequest request = request(context, body);
+        Language language = language(RequestBody.text(body, "language"));
+        String source = RequestBody.text(body, "source");
+        UserContext user = request.mock().user();
+        user.drafts()
+                .put(
+                        context,
+                        new DraftKey.OfRound(request.round().id(), request.index(), language),
+                        request.item().exercise(),
+                        body);
+        mocks.app()
+                .submissions()
+                .prepare(user.person(), request.item().exercise().slug(), language, source);
+        // A fallback: the candidate's WebSocket to the interviewer is faster, but may be down.
+        RoundPlan plan = request.round().plan();
+        String code = RoomPresenceRegistry.code(plan.number(), request.index(), language.id(), source);
+        plan.loop().ifPresent(loop -> mocks.live().typed(loop, code));
+    }
+
+    /// The draft key from the query, such as `?item=0&language=java`.
+    private DraftKey.OfRound editor(MockUserContext mock, Context context) {
+        return new DraftKey.OfRound(
+                mock.round(context).id(),
+                MockFormFields.number(context.queryParam("item"), "item"),
+                language(context.queryParam("language")));
+    }
+
+    private void code(MockUserContext mock, Context context) {
+        DraftKey.OfRound editor = editor(mock, context);
+        RoundExerciseState item = RoundExerciseRequest.item(mock.round(context), editor.item());
+        mock.user().drafts().get(context, editor, item.exercise());
+    }
+
+    private void earlier(MockUserContext mock, Context context) {
+        DraftKey.OfRound editor = editor(mock, context);
+        var request = RoundExerciseRequest.of(context, mock, mock.round(context), editor.item());
+        mock.user().drafts().earlier(context, editor, request.item().exercise());
+    }
+
+    private void run(Context context, boolean ownTests) {
+        ObjectNode body = RequestBody.json(context);
+        RoundExerciseRequest request = request(context, body);
+        Language language = language(RequestBody.text(body, "language"));
+        String source = RequestBody.text(body, "source");
+        RoundExerciseState item = request.item();
+        if (request.round().paused()) {
+            throw HttpErrors.conflict("Paused", "Resume the round before you run your code.");
+        }
+        if (ownTests && item.plan().traced()) {
+            throw HttpErrors.conflict(
+                    "Can't run code", "You can't run code in this round. Trace a test by hand, and then submit.");
+        }
+        if (item.approach().isEmpty()) {
+            new InterviewerTurn(request).askForApproach();
+            throw HttpErrors.conflict("No approach yet", "First tell the interviewer how your code works.");
+        }
+        if (!item.mayRun()) {
+            new InterviewerTurn(request).askForTest();
+            throw HttpErrors.conflict("No test yet", "First add a test with the answer you expect.");
+        }
+        List<String> inputs = item.tests().stream()
+                .map(RoundExerciseState.OwnTest::input)
+                .distinct()
+                .toList();
+        TestScope scope = ownTests ? new TestScope.Custom(inputs) : new TestScope.All();
+        MockUserContext mock = request.mock();
+        // The judge would mistake a time per call for the total, and would confirm O(n log k) as O(n log n).
+        boolean perCall = mock.problem(item)
+                .filter(each -> TargetComplexity.of(each).perCall())
+                .isPresent();
+        Optional<ComplexityClass> stated = item.stated()
+                .statedTime()
+                .filter(time -> !perCall && time.isPlain())
+                .map(StatedCost::growth);
+        Submission code = MockFormFields.submission(item, language, source).withStatedTime(stated);
+        if (item.plan().traced()) {
+            // The score needs to know whether the traced tests expect the right answers. Earlier code may not
+            // have compiled.
+            SubmissionId check =
+                    mocks.app().submissions().submit(mock.user().person(), code, new TestScope.Custom(inputs));
+            request.add(new MockEvent.Run(item.index(), Optional.of(check)));
+        }
+        SubmissionId id = mocks.app().submissions().submit(mock.user().person(), code, scope);
+        mocks.app().submissions().keepMeasuring(id); // the score depends on it
+        request.add(
+                ownTests
+                        ? new MockEvent.Run(item.index(), Optional.of(id))
+                        : new MockEvent.Submitted(item.index(), Optional.of(id)));
+        mocks.onVerdict(id, () -> {
+            mock.sessions().round(request.round().id()).ifPresent(now -> askForComplexity(mock, now, item.index()));
+            mock.sessions().changed(request.round());
+        });
+        context.status(202).contentType("application/json").result(RecordJson.write(Map.of("id", id.text())));
+    }
+
+    /// Once the code is accepted, the interviewer moves on.
+    private static void askForComplexity(MockUserContext mock, RoundState round, int index) {
+        RoundExerciseState item = round.items().get(index);
+        if (!round.ended()
+                && item.plan().type() == RoundType.CODING
+                && item.stage() < CodingStage.COMPLEXITY.index()
+                && mock.sessions().accepted(item).isPresent()) {
+            mock.sessions().add(round, new MockEvent.Stage(index, CodingStage.COMPLEXITY.index()));
+        }
+    }
+}

@@ -1,0 +1,85 @@
+package onsite.app.interview.room;
+
+import java.util.Optional;
+import onsite.app.interview.conversation.InterviewConversation;
+import onsite.app.interview.mock.CandidateWork;
+import onsite.app.interview.mock.CodingView;
+import onsite.app.interview.mock.MockUserContext;
+import onsite.app.interview.mock.QuestionView;
+import onsite.app.interview.mock.RoundTimer;
+import onsite.app.platform.roundformats.Room;
+import onsite.app.platform.rounds.FollowUpAnswers;
+import onsite.app.platform.rounds.RoundExerciseState;
+import onsite.app.platform.rounds.RoundState;
+
+/// The candidate's view model of a mock round in progress.
+///
+/// @param counts whether the round would count if it ended now
+/// @param unsubmitted whether the latest code of some exercise has no verdict
+/// @param room the POST URL that starts the exercise on its own page; empty if it has none
+/// @param model the name of the model in Setup
+public record RoundInProgressView(
+        RoundState round,
+        RoundTimer timer,
+        boolean interviewerThere,
+        boolean counts,
+        boolean unsubmitted,
+        boolean offersExtra,
+        String room,
+        Optional<Room.OwnPage> invitation,
+        Optional<MessageBoxView> messageBox,
+        Optional<CodingView> coding,
+        Optional<QuestionView> question,
+        Optional<InterviewConversation> conversation,
+        Optional<String> model) {
+
+    static RoundInProgressView of(MockUserContext mock, RoundState round) {
+        Optional<RoundExerciseState> current = round.current();
+        return new RoundInProgressView(
+                round,
+                RoundTimer.of(mock.mocks(), round),
+                mock.hasInterviewer(round),
+                mock.sessions().result(round).counts(),
+                round.gradedItems().stream().anyMatch(item -> new CandidateWork(mock, round, item).isUnsubmitted()),
+                new ExtraProblem(mock, round).isOffered(),
+                mock.entrance(round).orElse(""),
+                current.flatMap(mock::ownPage),
+                current.flatMap(item -> mock.brief(round, item).map(brief -> new MessageBoxView(brief, item))),
+                current.flatMap(item -> CodingView.of(mock, round, item)),
+                current.filter(item -> !item.isProblem()).map(item -> QuestionView.of(mock, round, item)),
+                current.map(item -> InterviewConversation.of(mock, round, item)),
+                mock.app().ownModel().name());
+    }
+
+    public String address() {
+        return round.address();
+    }
+
+    /// Whether an interviewer can join, which needs a loop.
+    public boolean live() {
+        return round.plan().loop().isPresent();
+    }
+
+    public String title() {
+        return live() ? round.plan().title() : "Mock round";
+    }
+
+    /// Whether the interviewer is waiting for an answer.
+    public boolean owesAnswer() {
+        return conversation
+                .filter(it -> !round.isExtra(it.item()))
+                .filter(it -> !it.isListening()
+                        && new FollowUpAnswers(it.item())
+                                .isOwed(it.transcript().pending().move()))
+                .isPresent();
+    }
+
+    /// The first exercise that the candidate hasn't reached.
+    public Optional<Integer> unseen() {
+        return round.gradedItems().stream()
+                .filter(item -> item.index() != round.item())
+                .filter(item -> item.millisByStage().isEmpty() && item.room().isEmpty())
+                .map(RoundExerciseState::index)
+                .findFirst();
+    }
+}

@@ -1,0 +1,40 @@
+@import onsite.app.platform.web.Icons
+@import onsite.app.interview.conversation.InterviewConversation
+@import onsite.app.interview.room.RoundInProgressView
+@param RoundInProgressView view
+@param InterviewConversation conversation
+<section class="talk" id="talk" aria-label="Interviewer">
+  @if(view.round().items().size() > 1)
+  <div class="pane-head" id="questions">
+    <b>Question ${view.round().item() + 1} of ${view.round().items().size()}</b><span class="space"></span>
+    @if(view.round().item() > 0)<form method="post" action="${view.address()}/item"><button class="small" name="item" value="${view.round().item() - 1}">Back</button></form>@endif
+    @if(view.round().item() + 1 < view.round().items().size())<form method="post" action="${view.address()}/item"><button class="small" name="item" value="${view.round().item() + 1}">Next question</button></form>@endif
+  </div>
+  @endif
+  @if(view.live())
+  <p class="pane-head" id="presence" hidden="${!view.interviewerThere()}"><span class="presence" data-there="true">Your interviewer is here</span></p>
+  @endif
+  <div class="lines" id="talk-log" role="log" aria-label="Conversation" tabindex="0" data-reading="${conversation.isReading() ? "true" : null}">
+    @for(var line : conversation.lines())
+    <div class="${line.mine() ? "me" : line.equals(conversation.latest()) ? (line.byModel() ? "latest by-model" : "latest") : line.byModel() ? "by-model" : null}" id="${line.id()}" tabindex="-1">
+      <b>${line.speaker()}</b>
+      <div class="prose">${line.text()}</div>
+      @if(conversation.offersHint(line) && view.messageBox().filter(it -> it.hasHintsLeft()).isPresent())
+      <form method="post" action="${view.address()}/hint" data-parts="talk-log clarify" data-focus="own-question"><input type="hidden" name="item" value="${view.round().item()}"><button>Yes, give me a hint</button></form>
+      @endif
+    </div>
+    @endfor
+    @if(view.offersExtra())
+    <form method="post" action="${view.address()}/extra" id="extra" class="stack">
+      <p class="hint-line">There's time for another problem. It won't count against you.</p>
+      <button>Try another problem</button>
+    </form>
+    @endif
+    @if(!view.round().notice().isEmpty())<p class="hint-line" id="new-rules">${view.round().notice()}</p>@endif
+    @if(conversation.isListening())<p class="hint-line" id="listening">The interviewer is listening.</p>@endif
+    @if(!conversation.failure().isEmpty())<p class="hint-line" id="model-failure">${conversation.failure()} The interview goes on with the built-in interviewer.</p>@endif
+  </div>
+  @if(view.messageBox().isPresent())
+  <div class="answering">@template.interview.room.message-box(view = view)</div>
+  @endif
+</section>

@@ -1,0 +1,379 @@
+package onsite.app.interview.conversation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import onsite.app.ApiClient;
+import onsite.app.FeatureRegistry;
+import onsite.app.Patterns;
+import onsite.app.RoundSample;
+import onsite.app.Server;
+import onsite.app.TestContent;
+import onsite.app.TestContext;
+import onsite.app.platform.context.Feature;
+import onsite.app.platform.modelclient.ChatServer;
+import onsite.app.platform.registry.ExerciseRegistry;
+import onsite.app.platform.registry.ExerciseStage;
+import onsite.app.platform.roundformats.Room;
+import onsite.app.platform.roundformats.RoundFormat;
+import onsite.app.platform.roundformats.RoundFormats;
+import onsite.app.platform.rounds.MockEventCodec;
+import onsite.app.platform.rounds.RoundPlan;
+import onsite.app.platform.rounds.RoundState;
+import onsite.app.platform.store.SessionId;
+import onsite.app.platform.web.Markdown;
+import onsite.catalog.snapshot.LoadedContent;
+import onsite.codebase.review.ReviewRound;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.Slug;
+import onsite.exercise.interview.RoundType;
+import onsite.interviewer.Agenda;
+import onsite.interviewer.Brief;
+import onsite.rubrics.AnswerType;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Document;
+import org.jsoup.nodes.Element;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// What the interviewer does in every format that has a script.
+@Tag("slow")
+@Timeout(600)
+class InterviewContractTest {
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final RoundFormats FORMATS = Feature.formats(FeatureRegistry.ALL);
+    private static final String CHEAP = "squash";
+    private static final String PLAN = "My plan is to go through the data once, and keep what I need in one place.";
+    private static final String DONE = "I think that's it.";
+
+    @TempDir
+    private static Path home;
+
+    private static Server server;
+    private static ApiClient api;
+    private static LoadedContent content;
+
+    @BeforeAll
+    static void start() {
+        server = Server.start(TestContext.of(home, System.err), 0);
+        api = new ApiClient(server);
+        content = LoadedContent.read(TestContent.FEW);
+    }
+
+    @AfterAll
+    static void stop() {
+        server.close();
+    }
+
+    static Stream<String> otherFormats() {
+        return FORMATS.all().stream()
+                .filter(format -> format.script().isPresent())
+                .map(RoundFormat::id)
+                .filter(id -> !id.equals(CHEAP));
+    }
+
+    @Test
+    void aBugSquashGoesFromTheFirstQuestionToTheVote() throws Exception {
+        new Interview(CHEAP).hold();
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @MethodSource("otherFormats")
+    void everyOtherFormatDoesToo(String format) throws Exception {
+        new Interview(format).hold();
+    }
+
+    @Tag("long")
+    @Test
+    void aFixWithoutAWordGetsNoYes() throws Exception {
+        var interview = new Interview("squash");
+        interview.submitEachStage();
+        assertThat(interview.end()).contains("You didn't say what caused the bug");
+    }
+
+    @Tag("long")
+    @Test
+    void threeHintsForOneStageAreTooMany() throws Exception {
+        var interview = new Interview("threads");
+        for (int hint = 0; hint < 3; hint++) {
+            post(interview.round + "/hint", Map.of("item", "0"));
+        }
+        interview.submitEachStage();
+        assertThat(interview.end()).contains("You needed too much help.");
+    }
+
+    /// Follows redirects.
+    private static String page(String address) throws Exception {
+        HttpResponse<String> response = api.get(address);
+        assertThat(response.statusCode()).as(address).isIn(200, 303);
+        Optional<String> next = response.headers().firstValue("Location");
+        return next.isPresent() ? page(next.get()) : response.body().replace("&#39;", "'");
+    }
+
+    private static String post(String address, Map<String, String> fields) throws Exception {
+        HttpResponse<String> response = api.form(address, fields);
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(303);
+        return response.headers().firstValue("Location").orElseThrow();
+    }
+
+    private static final class Interview {
+        private final SessionId id = SessionId.next(new SecureRandom());
+        private final String round = "/interview/session/" + id;
+        private final RoundFormat format;
+        private final RoundSample sample;
+        private final ExerciseId exercise;
+        private final boolean isProblem;
+
+        /// Empty unless the exercise runs as a session.
+        private final String room;
+
+        Interview(String name) throws Exception {
+            format = FORMATS.named(name).orElseThrow();
+            sample = RoundSample.of(name);
+            exercise = new ExerciseId(format.kind(), new Slug(sample.slug()));
+            isProblem = exercise.is(ExerciseId.PROBLEM);
+            RoundPlan plan = RoundPlan.single(format.countsAs(), exercise, 60).withCurrentRules();
+            MockEventCodec.append(server.store().journal().sessions(), id, plan, Instant.now());
+            room = format.room() instanceof Room.OwnPage
+                    ? post(ExerciseRegistry.address(exercise) + "?round=" + id, Map.of("language", "python"))
+                    : "";
+        }
+
+        void hold() throws Exception {
+            Document page = Jsoup.parse(page(round));
+            assertThat(page.select("[role=timer]")).isNotEmpty();
+            assertThat(page.select("#voice")).isNotEmpty();
+            assertThat(page.text()).contains(brief(1).orElseThrow().agenda().opening());
+            assertThat(api.get(room.isEmpty() ? round : room)
+                            .headers()
+                            .firstValue("Permissions-Policy")
+                            .orElseThrow())
+                    .contains("microphone=(self)");
+            askAndTakeAHint();
+            say(PLAN);
+            if (room.isEmpty()) {
+                claimThatAWrongDraftIsDone();
+            }
+            talkToAModel();
+            if (room.isEmpty()) {
+                submitEachStage();
+                answerProbes();
+            } else {
+                workInTheSession();
+            }
+            String debrief = end();
+            assertThat(debrief).contains("/read/round/" + id, "The help you got", "for the code alone");
+            assertThat(RoundState.of(server.store().journal().sessions().of(id))
+                            .orElseThrow()
+                            .isRevealed())
+                    .as("a loop would go on")
+                    .isTrue();
+            haveAFriendRejectTheExplanation();
+        }
+
+        private Optional<Brief> brief(int stage) {
+            return format.script().orElseThrow().brief(exercise, stage, content);
+        }
+
+        private Element conversation() throws Exception {
+            Document page = Jsoup.parse(page(round));
+            assertThat(page.select(".answering")).as("the message box").isNotEmpty();
+            return page.expectFirst("#talk-log");
+        }
+
+        private String latest() throws Exception {
+            Element latest = conversation().expectFirst(".latest");
+            return latest.text() + " " + latest.nextElementSiblings().text();
+        }
+
+        private String say(String words) throws Exception {
+            post(round + "/ask", Map.of("item", "0", "text", words));
+            while (conversation().hasAttr("data-reading")) {
+                api.form(round + "/observe", Map.of()); // waits for the judge
+            }
+            return latest();
+        }
+
+        private void askAndTakeAHint() throws Exception {
+            Brief brief = brief(1).orElseThrow();
+            var fact = brief.facts().firstEntry();
+            assertThat(say(fact.getValue().question())).contains(plain(brief.answers(List.of(fact.getKey()))));
+            if (!brief.hints().isEmpty()) {
+                assertThat(say("Can I have a hint?"))
+                        .contains(plain(brief.hints().firstEntry().getValue()));
+            }
+        }
+
+        private static String plain(String markdown) {
+            return Jsoup.parse(Markdown.render(markdown).text()).text();
+        }
+
+        private String stageId(int stage) {
+            return new ExerciseStage(exercise, stage)
+                    .idAmong(sample.right().size())
+                    .shortText();
+        }
+
+        private String inRound(String source) throws Exception {
+            return JSON.writeValueAsString(
+                    Map.of("item", 0, "language", sample.language().id(), "source", source));
+        }
+
+        private void claimThatAWrongDraftIsDone() throws Exception {
+            String drafts = "/api/v1/drafts/%s/%s?round=%s"
+                    .formatted(stageId(1), sample.language().id(), id);
+            assertThat(api.put(isProblem ? round + "/code" : drafts, inRound(sample.wrong()))
+                            .statusCode())
+                    .isEqualTo(204);
+            assertThat(say(DONE)).contains(sample.challenge());
+            assertThat(page(round)).contains("It only counts if you submit it.");
+        }
+
+        private void talkToAModel() throws Exception {
+            try (var chat = new ChatServer()) {
+                post("/setup/language-model", Map.of("address", chat.address(), "model", "tiny", "key", ""));
+                chat.behave(_ -> ChatServer.saying("{\"say\":\"Try <b>this</b> [case](/setup).\",\"help\":1}"));
+                assertThat(say("Am I on the right track?")).contains("[case](/setup)");
+                assertThat(page(round)).contains("Try &lt;b&gt;this&lt;/b&gt; [case](/setup).");
+                String request = chat.requests().getLast().text();
+                assertThat(request).contains(PLAN);
+                assertThat(sample.secrets()).noneMatch(request::contains);
+                assertThat(laterStages()).noneMatch(request::contains);
+            } finally {
+                post("/setup/language-model/off", Map.of());
+            }
+        }
+
+        /// The lines that only the briefs of later stages have.
+        private List<String> laterStages() {
+            Brief first = brief(1).orElseThrow();
+            List<String> lines = new ArrayList<>();
+            for (int stage = 2;
+                    brief(stage)
+                            .filter(later -> !later.statement().equals(first.statement()))
+                            .isPresent();
+                    stage++) {
+                Brief later = brief(stage).orElseThrow();
+                lines.add(later.approach());
+                lines.add(later.statement().lines().findFirst().orElseThrow());
+                lines.addAll(later.hints().values());
+            }
+            assertThat(lines.size()).isGreaterThanOrEqualTo(sample.right().size() - 1);
+            return lines;
+        }
+
+        void submitEachStage() throws Exception {
+            if (isProblem) {
+                post(
+                        round + "/test",
+                        Map.of("item", "0", "input", "nums = [4, 9, 1], target = 10", "expected", "[1, 2]"));
+                var sent = ApiClient.json(
+                        api.post(round + "/submit", inRound(sample.right().getFirst())));
+                api.get("/api/v1/submissions/" + sent.get("id").textValue() + "/events"); // ends with the verdict
+                return;
+            }
+            for (int stage = 1; stage <= sample.right().size(); stage++) {
+                assertThat(conversation().text())
+                        .contains(brief(stage).orElseThrow().agenda().opening());
+                var body = Map.of(
+                        "problem",
+                        stageId(stage),
+                        "language",
+                        sample.language().id(),
+                        "files",
+                        sample.files(sample.right().get(stage - 1)));
+                String result = api.post("/api/v1/submissions", JSON.writeValueAsString(body))
+                        .body();
+                assertThat(latest()).as(result).contains("That passes");
+            }
+        }
+
+        private void answerProbes() throws Exception {
+            assertThat(latest()).contains("That passes all the tests.");
+            assertThat(conversation().select("[id^=hint-]")).isNotEmpty();
+            Agenda agenda = brief(1).orElseThrow().agenda();
+            for (String criterion : agenda.after()) {
+                assertThat(latest())
+                        .contains(agenda.answerType()
+                                .rubric()
+                                .criterion(criterion)
+                                .orElseThrow()
+                                .probe());
+                say("The data is read in two places, so I keep a single copy of it.");
+            }
+        }
+
+        private void workInTheSession() throws Exception {
+            String probe = AnswerType.VERIFICATION
+                    .rubric()
+                    .criterion("finding")
+                    .orElseThrow()
+                    .probe();
+            if (format.countsAs() == RoundType.ASSISTED) {
+                post(room + "/next", Map.of("stage", "1"));
+                assertThat(latest()).contains("stage 2");
+                String version = Patterns.find("\"version\":(\\d+)", page(room));
+                post(
+                        room + "/next",
+                        Map.of(
+                                "stage",
+                                "2",
+                                "version",
+                                version,
+                                "code",
+                                sample.right().getFirst()));
+                assertThat(say(DONE)).contains(probe);
+                for (String move : List.of("/stop", "/answer", "/replay")) {
+                    post(room + move, Map.of());
+                }
+                assertThat(page(room)).contains("Each hint from the interviewer cost 2 points.");
+            } else {
+                assertThat(say(DONE)).contains(probe);
+                for (int number = 0; number < ReviewRound.SIZE; number++) {
+                    post(room + "/answer", Map.of("number", String.valueOf(number), "claim", "merge"));
+                    post(room + "/next", Map.of("number", String.valueOf(number)));
+                }
+            }
+        }
+
+        /// Returns the debrief.
+        String end() throws Exception {
+            if (room.isEmpty()) {
+                post(round + "/end", Map.of());
+                post(round + "/predict", Map.of("guess", "yes"));
+            }
+            return page(round);
+        }
+
+        private void haveAFriendRejectTheExplanation() throws Exception {
+            String reading = "/read/round/" + id;
+            assertThat(page(reading + "/friend")).contains(PLAN);
+            // A first no leads to follow-up questions, which stay unanswered.
+            for (int step = 0; step < 3 && api.get(reading).statusCode() == 200; step++) {
+                Document form = Jsoup.parse(page(reading + "/friend"));
+                Map<String, String> fields = new HashMap<>();
+                fields.put("version", form.expectFirst("[name=version]").val());
+                form.select("[value=no]").eachAttr("name").forEach(name -> fields.put(name, "no"));
+                post(reading + (form.text().contains("Read for a friend") ? "/friend" : "/follow-ups"), fields);
+            }
+            assertThat(Jsoup.parse(page(round)).select("#score").text()).isIn("No", "Strong no");
+        }
+    }
+}

@@ -1,0 +1,416 @@
+package onsite.app.interview.room;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.regex.Pattern;
+import onsite.app.ApiClient;
+import onsite.app.Server;
+import onsite.app.TestContent;
+import onsite.app.TestContext;
+import org.jsoup.Jsoup;
+import org.jsoup.select.Elements;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Coding rounds with the real judge: what the interviewer says, and what the debrief counts.
+@Tag("slow")
+@Timeout(240)
+class CodingRoundTest {
+    private static final String RIGHT = """
+            class Solution:
+                def two_sum(self, nums, target):
+                    seen = {}
+                    for i, n in enumerate(nums):
+                        if target - n in seen:
+                            return [seen[target - n], i]
+                        seen[n] = i
+            """;
+    private static final String WRONG =
+            "class Solution:\n    def two_sum(self, nums, target):\n        return [0, 0]\n";
+
+    @TempDir
+    private static Path home;
+
+    private static Server server;
+    private static ApiClient api;
+
+    @BeforeAll
+    static void start() {
+        server = Server.start(TestContext.of(home, System.err), 0);
+        api = new ApiClient(server.address());
+    }
+
+    @AfterAll
+    static void stop() {
+        server.close();
+    }
+
+    private static String began(HttpResponse<String> answer) {
+        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(303);
+        return answer.headers().firstValue("Location").orElseThrow().replace(server.address(), "");
+    }
+
+    private static String round() throws Exception {
+        return began(api.form("/interview/two-sum", Map.of()));
+    }
+
+    private static String page(String round) throws Exception {
+        return api.get(round).body().replace("&#39;", "'");
+    }
+
+    private static Elements select(String address, String selector) throws Exception {
+        return Jsoup.parse(api.get(address).body()).select(selector);
+    }
+
+    /// What the interviewer said last.
+    private static String latest(String round) throws Exception {
+        return select(round, ".latest > .prose").getFirst().text();
+    }
+
+    private static String explain(String round, String text, String time) throws Exception {
+        began(api.form(round + "/approach", Map.of("item", "0", "text", text, "time", time, "space", "n")));
+        return latest(round);
+    }
+
+    private static String say(String round, String text) throws Exception {
+        began(api.form(round + "/ask", Map.of("item", "0", "text", text)));
+        return latest(round);
+    }
+
+    private static void test(String round, String input, String expected) throws Exception {
+        began(api.form(round + "/test", Map.of("item", "0", "input", input, "expected", expected)));
+    }
+
+    private static void send(String round, String what, String source) throws Exception {
+        var body = new ObjectMapper().createObjectNode().put("item", 0).put("language", "python");
+        var answer = api.post(round + "/" + what, body.put("source", source).toString());
+        String id = ApiClient.json(answer).get("id").textValue();
+        try (var events = api.lines("/api/v1/submissions/" + id + "/events").body()) {
+            assertThat(events.toList()).isNotEmpty(); // the last one comes with the verdict
+        }
+    }
+
+    private static String debrief(String round, String guess) throws Exception {
+        began(api.form(round + "/end", Map.of()));
+        assertThat(page(round)).contains("Would they hire you?").doesNotContain(" of 20");
+        began(api.form(round + "/predict", Map.of("guess", guess)));
+        return page(round);
+    }
+
+    private static void type(String round, String source) throws Exception {
+        var body = new ObjectMapper()
+                .createObjectNode()
+                .put("item", 0)
+                .put("language", "python")
+                .put("source", source);
+        assertThat(api.put(round + "/code", body.toString()).statusCode()).isBetween(200, 204);
+    }
+
+    /// Waits for the judge, as the page does.
+    private static String done(String round) throws Exception {
+        say(round, "I think that's it.");
+        while (!select(round, "[data-reading]").isEmpty()) {
+            api.form(round + "/observe", Map.of());
+        }
+        return latest(round);
+    }
+
+    @Test
+    void theInterviewerChecksTheComplexityAndAsksWhyItWorks() throws Exception {
+        String round = round();
+        assertThat(say(round, "Should I start coding?")).contains("How would you solve it?");
+        assertThat(explain(round, "", "")).contains("haven't heard a plan");
+        assertThat(explain(round, "Try every pair.", "n^2")).contains("Can you do better than O(n²)?");
+        assertThat(explain(round, "A hash map.", "")).contains("time complexity");
+        assertThat(explain(round, "A hash map.", "1")).contains("Are you sure that's O(1)?");
+        assertThat(say(round, "No, it's linear.")).contains("How do you know that always finds the answer?");
+        assertThat(say(round, "The partner is already in the map.")).contains("Go ahead and code it.");
+    }
+
+    @Test
+    void doneOverABugGetsAFailingInputAndOnlyTheFirstIsFree() throws Exception {
+        String round = round();
+        explain(round, "One pass, with a map from value to index.", "n");
+        type(round, WRONG);
+        assertThat(done(round)).contains("Walk me through your code with nums");
+        assertThat(select(round, ".latest code").text()).startsWith("nums");
+        assertThat(done(round)).contains("I still have the same question.");
+        type(round, WRONG.replace("[0, 0]", "[0, 1]"));
+        assertThat(done(round)).contains("Walk me through").doesNotContain("same question");
+        type(round, RIGHT);
+        assertThat(done(round)).contains("I don't see a bug.", "complexity");
+        test(round, "nums = [4, 9, 1], target = 10", "[1, 2]");
+        send(round, "submit", RIGHT);
+
+        assertThat(debrief(round, "yes"))
+                .contains("You took one hint.", "Your first submission was accepted.")
+                .containsSubsequence("The help you got", "Nudge, free", "Walk me through", "Nudge, counted as a hint");
+    }
+
+    @Test
+    void theLastClaimAboutSpaceCounts() throws Exception {
+        String round = round();
+        say(round, "I'd keep a map, in O(n) time and O(1) space.");
+        say(round, "Sorry, it's O(distinct) space.");
+        test(round, "nums = [4, 9, 1], target = 10", "[1, 2]");
+        send(round, "submit", RIGHT);
+
+        assertThat(debrief(round, "yes"))
+                .contains("You got the complexity right")
+                .doesNotContain("you said O(1) space");
+    }
+
+    @Test
+    void aScriptMaySayWhatAMessageIsAndCorrectIt() throws Exception {
+        String round = round();
+        began(api.form(round + "/ask", Map.of("item", "0", "text", "max size", "as", "ask")));
+        assertThat(latest(round)).contains("what you can rely on");
+
+        say(round, "input sorted");
+        began(api.form(round + "/ask", Map.of("item", "0", "correct", "2")));
+        assertThat(latest(round)).contains("no particular order");
+        assertThat(page(round)).containsOnlyOnce("input sorted");
+        assertThat(select(round, "[data-explained]")).isEmpty();
+        assertThat(api.form(round + "/ask", Map.of("item", "0", "correct", "2")).statusCode())
+                .isEqualTo(409);
+        assertThat(api.form(round + "/ask", Map.of("item", "0", "text", "Hm", "as", "sing"))
+                        .statusCode())
+                .isEqualTo(422);
+    }
+
+    @Test
+    void aStuckCandidateIsOfferedAHintAndGetsItBySayingYes() throws Exception {
+        String round = round();
+        assertThat(say(round, "I'm stuck")).contains("Would you like a hint?");
+        assertThat(say(round, "Yes, please.")).contains("which number are you missing");
+        began(api.form(round + "/hint", Map.of("item", "0", "once", "yes")));
+        assertThat(select(round, "[id^=hint-]").eachAttr("id")).containsExactly("hint-0");
+    }
+
+    @Test
+    void anAnswerGetsPreparedProbesAndUnsentTextCounts() throws Exception {
+        String round = began(api.form("/mocks/single", Map.of("type", "behavioral")));
+        began(api.form(round + "/answer", Map.of("item", "0", "text", "We shipped it late.", "notes", "yes")));
+        assertThat(latest(round)).contains("Which part of that did you do yourself?");
+        assertThat(page(round)).containsOnlyOnce("We shipped it late.");
+        assertThat(api.form(round + "/answer", Map.of("item", "0", "text", " ")).statusCode())
+                .isEqualTo(422);
+        began(api.form(round + "/answer", Map.of("item", "0", "aloud", "yes")));
+        began(api.form(round + "/notes", Map.of("item", "0", "text", "I told the customer.")));
+        assertThat(page(round)).contains("(out loud)");
+        assertThat(select(round, "textarea#notes").val()).endsWith("I told the customer.");
+
+        assertThat(debrief(round, "no")).contains("You wrote 8 words.");
+        assertThat(page(round.replace("/interview/session/", "/read/round/")))
+                .containsSubsequence(
+                        "We shipped it late.",
+                        "Which part of that did you do yourself?",
+                        "What was the hardest moment",
+                        "I told the customer.");
+    }
+
+    @Test
+    void theInterviewerSaysWhenItHasNoMoreQuestions() throws Exception {
+        String round = began(api.form("/mocks/single", Map.of("type", "behavioral")));
+        for (int i = 0; i < 7; i++) {
+            began(api.form(round + "/answer", Map.of("item", "0", "aloud", "yes")));
+        }
+
+        assertThat(latest(round)).contains("I have no more questions");
+    }
+
+    @Test
+    void nonsenseEarnsNothingWhateverTheCandidateThinks() throws Exception {
+        String round = round();
+        explain(round, "asdf", "n");
+        test(round, "nums = [4, 9, 1], target = 10", "[0, 1]");
+        send(round, "run", WRONG);
+        assertThat(latest(round)).contains("You expected [0, 1] for your test. Are you sure?");
+        test(round, "nums = [4, 9, 1], target = 10", "[1, 2]"); // as the run showed
+        send(round, "submit", WRONG);
+        assertThat(latest(round)).contains("Walk me through the case that fails");
+
+        assertThat(debrief(round, "strong-yes"))
+                .contains("0 of 20", "Your code isn't right yet.", "You guessed strong yes.")
+                .contains("Your test expected the wrong answer.");
+        assertThat(select(round, "[aria-label=Yours]")).isNotEmpty();
+
+        Map<String, String> grades = Map.of(
+                "grade.communication", "strong-yes",
+                "grade.problem-solving", "strong-yes",
+                "grade.technical-competency", "strong-yes",
+                "grade.testing", "strong-yes");
+        began(api.form(round + "/grade", grades));
+        assertThat(select(round, "#score").text()).isEqualTo("0 of 20: Strong no, for the code alone");
+        assertThat(page(round)).contains("own grade: strong yes");
+    }
+
+    @Test
+    void aSoundInterviewEarnsEveryPointAndTheNextRoundOpensInItsLanguage() throws Exception {
+        String round = round();
+        api.form(round + "/ask", Map.of("item", "0", "text", "Is the array sorted?"));
+        explain(round, "One pass, with a map from value to index.", "n");
+        test(round, "nums = [4, 9, 1], target = 10", "2, 1");
+        send(round, "run", RIGHT);
+        send(round, "submit", RIGHT);
+        api.form(round + "/complexity", Map.of("item", "0", "time", "n^2", "space", "n"));
+        assertThat(latest(round)).containsAnyOf("Are you sure it's O(n²)?", "How would you make it faster?");
+        for (int i = 0; i < 4 && !latest(round).contains("That's all from me"); i++) {
+            say(round, "It's one pass, so O(n) time. With sorted input, I'd use two pointers.");
+        }
+
+        assertThat(debrief(round, "no"))
+                .contains("A strong yes also takes a medium or hard problem.")
+                .contains("20 of 20: Yes", "You got every point.", "You guessed no.", "Up next")
+                .doesNotContain("Your weakest moment");
+        assertThat(page("/mocks")).contains("20 of 20: Yes");
+        assertThat(select(round(), "[name=language][checked]").val()).isEqualTo("python");
+    }
+
+    @Test
+    void theInterviewerTellsAnswersFromQuestions() throws Exception {
+        String round = round();
+        explain(round, "asdf", "n");
+        test(round, "nums = [4, 9, 1], target = 10", "[1, 2]");
+        send(round, "submit", WRONG);
+        assertThat(say(round, "It returns the same index twice.")).contains("Make your change");
+        assertThat(say(round, "Is the array sorted?")).contains("no particular order");
+        send(round, "submit", RIGHT);
+        assertThat(latest(round)).contains("time and space complexity");
+        assertThat(page(round)).doesNotContain("as fast as expected", "You said O(n)");
+        api.form(round + "/complexity", Map.of("item", "0", "time", "n", "space", "n"));
+        assertThat(latest(round)).contains("One more question").doesNotContain("That's all");
+        began(api.form(round + "/ask", Map.of("item", "0", "text", "Two pointers if it's sorted?", "as", "explain")));
+        assertThat(say(round, "I'd sort it on disk.")).contains("That's all from me");
+        assertThat(page(round)).doesNotContain("go ahead", "Do you mean");
+        debrief(round, "yes");
+        assertThat(page(round.replace("/interview/session/", "/read/round/") + "/friend"))
+                .containsSubsequence("One more question", "Two pointers if it's sorted?");
+    }
+
+    @Test
+    void aQuestionCountsIfTheInterviewerCouldGuessWhatItMeans() throws Exception {
+        String round = round();
+        assertThat(say(round, "Is it sorted, with duplicates?"))
+                .containsAnyOf("no particular order", "Values can repeat");
+
+        assertThat(debrief(round, "no")).contains("You asked about the problem first.");
+    }
+
+    @Test
+    void aClassHasATimePerCallAndNobodyHasToNameTheirStructureTwice() throws Exception {
+        String round = began(api.form("/interview/lru-cache", Map.of()));
+        String plan = "A hash map and a doubly linked list.";
+
+        assertThat(explain(round, plan, "log n")).contains("Can you do better than O(log n) per call?");
+        assertThat(say(round, "No, wait, it's O(1), with O(n) space.")).contains("always finds the answer");
+        assertThat(explain(round, "It's O(1) per call, as the problem asks, so O(n) for n calls.", "n"))
+                .contains("Go ahead");
+        assertThat(debrief(round, "no")).contains("That takes O(1) per call");
+    }
+
+    @Test
+    void aBoundWithTwoVariablesIsQuotedAndTaught() throws Exception {
+        String round = began(api.form("/interview/top-k-frequent", Map.of()));
+        String solution =
+                Files.readString(TestContent.ALL.resolve("problems/top-k-frequent/submissions/accepted/solution.py"));
+
+        assertThat(say(round, "I'd try every order of the words. That's O(n!) time."))
+                .contains("Can you do better than O(n!)?");
+        assertThat(api.form(round + "/approach", Map.of("item", "0", "text", "A heap.", "time", "fast"))
+                        .statusCode())
+                .isEqualTo(422);
+        assertThat(explain(round, "Count them, and keep a heap.", "O(n + d log k)"))
+                .doesNotContain("Are you sure");
+        say(round, "I'd count the words, and keep a heap of size k. That's O(N log K) time and O(D) space.");
+        test(round, "words = [\"a\", \"b\", \"a\"], k = 1", "[\"a\"]");
+        send(round, "submit", solution);
+
+        assertThat(debrief(round, "yes"))
+                .contains("That takes O(n + d log k) time and O(d) space, where n is")
+                .contains("you said O(N log K) time and O(D) space")
+                .doesNotContain("O(n log n)");
+    }
+
+    @Test
+    void anotherTryGetsAnotherProblemAndTheLoopSaysSo() throws Exception {
+        String loop = began(api.form("/mocks", Map.of("company", "google", "level", "senior", "seed", "7")));
+        String first = began(api.form(loop + "/rounds/1", Map.of()));
+        String problem = select(first, "#coding").attr("data-slug");
+        assertThat(problem).matches("[a-z0-9-]+");
+        debrief(first, "no");
+        assertThat(page(loop)).contains("Doesn't count", "ended in its first third");
+
+        String second = began(api.form(loop + "/rounds/1", Map.of("again", "yes")));
+
+        assertThat(select(second, "#coding").attr("data-slug")).isNotEmpty().isNotEqualTo(problem);
+        assertThat(page(loop)).contains("Second try. Last time:");
+    }
+
+    @Test
+    void codeDoesNotDecideARoundThatIsMostlyStories() throws Exception {
+        String loop = began(api.form("/mocks", Map.of("company", "amazon", "level", "senior", "seed", "7")));
+        assertThat(page(loop)).contains("your answers need a reader");
+        for (int number = 1; number < 5; number++) {
+            api.form(loop + "/rounds/" + number, Map.of());
+            var links = Pattern.compile("/interview/session/\\w+")
+                    .matcher(page(loop))
+                    .results();
+            began(api.form(links.toList().getLast().group() + "/end", Map.of()));
+        }
+        String round = began(api.form(loop + "/rounds/5", Map.of()));
+        api.form(round + "/notes", Map.of("item", "0", "text", "We shipped it late. ".repeat(5)));
+
+        assertThat(debrief(round, "yes"))
+                .contains("An exercise of this round has no result, so the round doesn't count.");
+        assertThat(select(round, "#score").text()).isEqualTo("Not enough to tell");
+
+        String link = page(loop).replaceAll("(?s).*(/interviewer/\\w+).*", "$1");
+        Map<String, String> grades = new HashMap<>(Map.of("round", "5"));
+        select(link, "[name^=grade.]").eachAttr("name").forEach(name -> grades.put(name, "yes"));
+        began(api.form(link + "/grade", grades));
+        String why = "The grades don't count, because the round ended in its first third.";
+        assertThat(select(link, "#effect").eachText()).anyMatch(effect -> effect.startsWith(why));
+        assertThat(page(loop)).contains(why, "Try again: round 5");
+    }
+
+    @Test
+    void aSecondQuestionIsAnnouncedAndOfferedBeforeTheRoundEnds() throws Exception {
+        Map<String, String> meta = Map.of("company", "meta", "level", "senior", "seed", "7");
+        String round = began(api.form(began(api.form("/mocks", meta)) + "/rounds/1", Map.of()));
+
+        assertThat(page(round)).contains("questions for you today", "Question 1 of", "Go to the next question");
+    }
+
+    @Test
+    void aPausedRoundHidesItsQuestion() throws Exception {
+        String round = round();
+        assertThat(select(round, "#problem")).isNotEmpty();
+
+        api.form(round + "/pause", Map.of());
+
+        assertThat(page(round)).contains("Resume");
+        assertThat(select(round, "#problem")).isEmpty();
+    }
+
+    @Test
+    void leavingAfterTheVerdictLeavesTheFollowUpsUnanswered() throws Exception {
+        String round = round();
+        explain(round, "One pass, with a map from value to index.", "n");
+        test(round, "nums = [4, 9, 1], target = 10", "[1, 2]");
+        send(round, "submit", RIGHT);
+
+        assertThat(page(round)).contains("that question counts as unanswered");
+        assertThat(debrief(round, "yes")).contains("an answer to every follow-up question");
+    }
+}
