@@ -11,13 +11,21 @@
 <div class="page beside jobs">
   @template.career.applications.tabs(current = "/applications")
   <section aria-labelledby="name">
-    <p class="muted">${now.role().isEmpty() ? "Your application" : now.role()}@if(now.link().isPresent()) · <a href="${now.link().get()}" target="_blank" rel="noopener noreferrer">Job posting</a>@endif</p>
+    <p class="muted">
+      ${now.role().isEmpty() ? "Your application" : now.role()}
+      @if(now.link().isPresent())
+      · <a href="${now.link().get()}" target="_blank" rel="noopener noreferrer">Job posting</a>
+      @endif
+    </p>
     <h1 id="name">${now.company()}</h1>
     <form method="post" action="${page}/move" aria-label="Stage">
       <input type="hidden" name="stay" value="1">
       <div class="stages">@for(var stage : ApplicationStage.values())
         !{boolean here = now.isOpen() && stage == now.stage(); boolean done = stage.compareTo(now.stage()) < 0;}
-        <button name="to" value="${stage.id()}" aria-pressed="${String.valueOf(here)}" class="plain${done ? " done" : ""}">${Icons.of(here ? "circle-dot" : done ? "circle-check" : stage == now.stage() ? "circle-x" : "circle")}${stage.label()}</button>
+        !{var unfinishedIcon = stage == now.stage() ? "circle-x" : "circle";}
+        !{var icon = here ? "circle-dot" : done ? "circle-check" : unfinishedIcon;}
+        <button name="to" value="${stage.id()}" aria-pressed="${String.valueOf(here)}"
+            class="plain${done ? " done" : ""}">${Icons.of(icon)}${stage.label()}</button>
       @endfor</div>
       @if(now.isOpen() && now.stage() == ApplicationStage.SAVED)
       <p class="row hint-line">Click Applied once you've applied. Or close it: <button name="to" value="withdrawn">I won't apply</button></p>
@@ -60,7 +68,9 @@
     <div class="fields">
       <div class="field all">
         <label for="notes">Notes</label>
-        <textarea id="notes" name="notes" rows="4" autofocus="${form.isWrong("notes")}" aria-invalid="${form.isWrong("notes") ? "true" : null}" aria-describedby="notes-about">${form.value("notes")}</textarea>
+        <textarea id="notes" name="notes" rows="4" autofocus="${form.isWrong("notes")}"
+            aria-invalid="${form.isWrong("notes") ? "true" : null}"
+            aria-describedby="notes-about">${form.value("notes")}</textarea>
         <p id="notes-about" class="complaint" hidden="${!form.isWrong("notes")}">${form.complaint("notes")}</p>
       </div>
     </div>

@@ -37,7 +37,13 @@
         title = next.title(),
         text = next.text(),
         sketch = ExerciseThumbnail.named(next.sketch()),
-        actions = @`<a class="button primary big" href="${next.links().getFirst().address()}">${next.links().getFirst().label()}</a>@for(var other : next.links().subList(1, next.links().size())) <a class="or" href="${other.address()}">${other.label()}</a>@endfor`)
+        actions = @`
+          <a class="button primary big"
+              href="${next.links().getFirst().address()}">${next.links().getFirst().label()}</a>
+          @for(var other : next.links().subList(1, next.links().size()))
+          <a class="or" href="${other.address()}">${other.label()}</a>
+          @endfor
+        `)
     @endif
   </div>
   <div id="board">
@@ -52,7 +58,16 @@
         <h3 id="stage-${column.stage().id()}">${column.stage().label()}</h3>
         <ul>@for(var card : column.cards())
           <li class="${card.due() ? "due" : null}">
-            <a href="/applications/${card.id()}"><b>${card.company()}</b>@if(!card.role().isEmpty())<span>${card.role()}</span>@endif@for(var line : card.lines())<span>${line.what()}</span><span class="${line.due() ? "when" : null}">@if(line.due())${Icons.of("circle-dot")} @endif${line.when()}</span>@endfor</a>
+            <a href="/applications/${card.id()}">
+              <b>${card.company()}</b>
+              @if(!card.role().isEmpty())
+              <span>${card.role()}</span>
+              @endif
+              @for(var line : card.lines())
+              <span>${line.what()}</span>
+              <span class="${line.due() ? "when" : null}">@if(line.due())${Icons.of("circle-dot")} @endif${line.when()}</span>
+              @endfor
+            </a>
             @if(card.to().isPresent())
             <form method="post" action="/applications/${card.id()}/move" data-parts="changed next-step board" data-focus="undo">
               <input type="hidden" name="to" value="${card.to().get().id()}">
@@ -85,7 +100,16 @@
       @if(!view.odds().isEmpty())
       @template.platform.web.fold(title = "Your odds so far", content = @`
       <div class="inside">
-        <dl class="pairs">@for(var chance : view.odds())<div><dt><b>${chance.own().stage().label()} to ${chance.to().label().toLowerCase(Locale.ROOT)}.</b> ${chance.words()}</dt><dd>${chance.count()}</dd></div>@endfor</dl>
+        <dl class="pairs">
+          @for(var chance : view.odds())
+          <div>
+            <dt>
+              <b>${chance.own().stage().label()} to ${chance.to().label().toLowerCase(Locale.ROOT)}.</b> ${chance.words()}
+            </dt>
+            <dd>${chance.count()}</dd>
+          </div>
+          @endfor
+        </dl>
         <p class="hint-line">Applications you're still waiting to hear about don't count yet. After 30 days without news, they count as a no.</p>
       </div>`)
       @endif
@@ -93,7 +117,14 @@
       !{var usual = view.usual().get();}
       @template.platform.web.fold(title = "How hiring usually works", note = usual.weeks() + " weeks", content = @`
       <div class="inside">
-        <dl class="pairs">@for(var stage : usual.stages())<div><dt><b>${stage.name()}.</b> ${stage.happens()}</dt><dd>${stage.waitDays().map(days -> "Wait " + days + " days").orElse("")}</dd></div>@endfor</dl>
+        <dl class="pairs">
+          @for(var stage : usual.stages())
+          <div>
+            <dt><b>${stage.name()}.</b> ${stage.happens()}</dt>
+            <dd>${stage.waitDays().map(days -> "Wait " + days + " days").orElse("")}</dd>
+          </div>
+          @endfor
+        </dl>
         @for(var note : usual.notes())<p class="hint-line">${note}</p>@endfor
       </div>`)
       @endif

@@ -6,7 +6,12 @@
       form = form,
       name = "next" + row,
       label = "What happens",
-      options = @`<option value="">Nothing planned</option>@for(var kind : Appointment.Kind.values())<option value="${kind.id()}" selected="${kind.id().equals(form.value("next" + row))}">${kind.label()}</option>@endfor`)
+      options = @`
+        <option value="">Nothing planned</option>
+        @for(var kind : Appointment.Kind.values())
+        <option value="${kind.id()}" selected="${kind.id().equals(form.value("next" + row))}">${kind.label()}</option>
+        @endfor
+      `)
   @template.platform.web.field(form = form, name = "date" + row, label = "Date", example = "Mar 12")
   @template.platform.web.field(form = form, name = "time" + row, label = "Time", example = "2pm")
   <div class="all">@template.platform.web.field(form = form, name = "what" + row, label = "Description", example = "Coding, 45 min")</div>

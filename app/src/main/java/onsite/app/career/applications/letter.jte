@@ -22,6 +22,11 @@
     </div>
     @if(view.hasGaps())<p class="hint-line">Replace the words in [brackets]. <a href="${page}#details">Add what you know</a>, and Onsite fills them in next time.</p>@endif
   </section>
-  <div>@template.career.applications.sending(more = @`<form method="post" action="${here}" id="sent" autocomplete="off" data-sender="${view.sender()}"><button class="big">I sent it</button></form><a class="or" href="${page}">Not now</a>`)</div>
+  <div>@template.career.applications.sending(more = @`
+    <form method="post" action="${here}" id="sent" autocomplete="off" data-sender="${view.sender()}">
+      <button class="big">I sent it</button>
+    </form>
+    <a class="or" href="${page}">Not now</a>
+  `)</div>
 </div>
 `)

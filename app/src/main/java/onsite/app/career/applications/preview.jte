@@ -11,7 +11,11 @@
 <div class="fields">
   @if(table.isHeaderUnsure())
   <div class="field">
-    <label for="header">The first line is</label><select id="header" name="header"><option value="yes">A header</option><option value="no" selected="${!table.hasHeader()}">An application</option></select>
+    <label for="header">The first line is</label>
+    <select id="header" name="header">
+      <option value="yes">A header</option>
+      <option value="no" selected="${!table.hasHeader()}">An application</option>
+    </select>
   </div>
   @endif
   !{var columns = table.columns();}
@@ -19,7 +23,11 @@
   !{var column = columns.get(i);}
   <div class="field">
     <label for="column-${i}">${column.name()}</label>
-    <select id="column-${i}" name="column:${column.name()}">@for(var each : ImportColumn.values())<option value="${each.id()}" selected="${each == column.column()}">${each.label()}</option>@endfor</select>
+    <select id="column-${i}" name="column:${column.name()}">
+      @for(var each : ImportColumn.values())
+      <option value="${each.id()}" selected="${each == column.column()}">${each.label()}</option>
+      @endfor
+    </select>
     <p class="hint-line">${column.example()}</p>
   </div>
   @endfor

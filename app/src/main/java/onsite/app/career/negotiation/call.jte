@@ -9,11 +9,14 @@
   <ol class="road" aria-label="Days until the deadline">
     @for(var day : view.days())
     <li class="${day.done() ? "done" : null}" aria-current="${day.today() ? "date" : null}">
-      <span>@if(day.done())${Icons.of("check")}@endif${day.name()}</span><progress max="2" value="${day.done() ? 2 : day.today() ? 1 : 0}" aria-label="${day.name()}${day.done() ? ": over" : ""}"></progress>
+      <span>@if(day.done())${Icons.of("check")}@endif${day.name()}</span>
+      <progress max="2" value="${day.done() ? 2 : day.today() ? 1 : 0}"
+          aria-label="${day.name()}${day.done() ? ": over" : ""}"></progress>
     </li>
     @endfor
   </ol>
-  <p class="clock left"><strong class="time">${RecruiterCallView.left(view.practice().state()).number()}</strong> <span class="unit">${RecruiterCallView.left(view.practice().state()).unit()}</span></p>
+  !{var left = RecruiterCallView.left(view.practice().state());}
+  <p class="clock left"><strong class="time">${left.number()}</strong> <span class="unit">${left.unit()}</span></p>
   <a class="button" href="/negotiation">Pause</a>
 </header>
 `, content = @`

@@ -36,7 +36,17 @@
     <ul class="notes">@for(var row : view.moves())
       <li>
         <span class="hint-line">${row.day()}</span>
-        <p>“${row.said()}”<br><span class="hint-line"><b class="${row.gain() > 0 ? "v-ac" : row.gain() < 0 ? "v-wa" : "unseen"}">${row.gained()}</b> @if(!row.missed().isEmpty())<b class="v-wa">${row.missed()}</b> @endif${row.note()}</span></p>
+        !{var gainClass = row.gain() > 0 ? "v-ac" : row.gain() < 0 ? "v-wa" : "unseen";}
+        <p>
+          “${row.said()}”<br>
+          <span class="hint-line">
+            <b class="${gainClass}">${row.gained()}</b>
+            @if(!row.missed().isEmpty())
+            <b class="v-wa">${row.missed()}</b>
+            @endif
+            ${row.note()}
+          </span>
+        </p>
       </li>
     @endfor</ul>
     <p class="hint-line">${view.practice().setup().recruiter().person()} is simulated. A real recruiter may have more to give, or less.</p>

@@ -39,7 +39,12 @@
         title = setup.company() + " wants to hire you",
         text = setup.recruiter().person() + " is offering " + setup.terms() + ". " + view.next().rival() + " See how much more you can get.",
         sketch = sketch,
-        actions = @`<form class="row" method="post" action="/negotiation/example"><button class="primary big" name="example" value="${view.next().id()}">Start</button> <a class="or" href="#own">Use your own offer</a></form>`)
+        actions = @`
+          <form class="row" method="post" action="/negotiation/example">
+            <button class="primary big" name="example" value="${view.next().id()}">Start</button>
+            <a class="or" href="#own">Use your own offer</a>
+          </form>
+        `)
     @endif
   </div>
   <div>
@@ -48,7 +53,13 @@
     !{var calls = chrome.paging().page(view.past(), "/negotiation");}
     <ul class="tasks">@for(var past : calls.items())
       <li>
-        <a href="/negotiation/${past.id()}"><span class="name">${past.company()}</span> <small>with ${past.person()}, <time datetime="${past.at().iso()}" title="${past.at().exact()}">${past.at().words()}</time></small><span class="time">${past.result()}</span></a>
+        <a href="/negotiation/${past.id()}">
+          <span class="name">${past.company()}</span>
+          <small>
+            with ${past.person()}, <time datetime="${past.at().iso()}" title="${past.at().exact()}">${past.at().words()}</time>
+          </small>
+          <span class="time">${past.result()}</span>
+        </a>
       </li>
     @endfor</ul>
     @template.platform.web.pager(links = calls.links(), name = "Your negotiations")
@@ -64,7 +75,12 @@
             form = own,
             name = "recruiter",
             label = "Negotiate with",
-            options = @`@for(var recruiter : view.recruiters())<option value="${recruiter.id()}" selected="${recruiter == own.recruiter()}">${recruiter.person()}: ${recruiter.title()}</option>@endfor`)</div>
+            options = @`
+              @for(var recruiter : view.recruiters())
+              <option value="${recruiter.id()}"
+                  selected="${recruiter == own.recruiter()}">${recruiter.person()}: ${recruiter.title()}</option>
+              @endfor
+            `)</div>
         <p><button>Start with this offer</button></p>
       </form>`)
       @template.platform.web.fold(title = "What works", note = "Average gain over four years", content = @`
@@ -84,7 +100,14 @@
   <aside aria-labelledby="others">
     <h2 id="others">${view.open().isPresent() ? "Start another one" : "Or negotiate with"}</h2>
     <form method="post" action="/negotiation/example"><ul class="notes">@for(var call : view.others())
-      <li><p><button class="link" name="example" value="${call.id()}">${call.setup().recruiter().person()} from ${call.setup().company()}</button><br><span class="hint-line">${call.setup().recruiter().title()}</span></p></li>
+      !{var caller = call.setup().recruiter();}
+      <li>
+        <p>
+          <button class="link" name="example"
+              value="${call.id()}">${caller.person()} from ${call.setup().company()}</button><br>
+          <span class="hint-line">${caller.title()}</span>
+        </p>
+      </li>
     @endfor</ul></form>
   </aside>
 </div>

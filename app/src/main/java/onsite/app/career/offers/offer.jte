@@ -63,7 +63,11 @@
             form = form,
             name = "participating",
             label = "After that, investors",
-            options = @`<option value="">take either that or their share of the sale</option><option value="true" selected="${form.value("participating").equals("true")}">also get their share of the rest</option>`)</div>
+            options = @`
+              <option value="">take either that or their share of the sale</option>
+              <option value="true"
+                  selected="${form.value("participating").equals("true")}">also get their share of the rest</option>
+            `)</div>
         @template.platform.web.field(form = form, name = "cap", label = "Cap for both together", example = "3", hint = "As a multiple of the preferences")
         @template.platform.web.field(form = form, name = "dilution", label = "Percent sold in future rounds", example = "20, 15")
         @template.platform.web.field(
@@ -77,7 +81,14 @@
       </div>`)
     </div>
     @if(!form.complaint(OfferForm.WHOLE).isEmpty())<p class="complaint last" role="alert">${form.complaint(OfferForm.WHOLE)}</p>@endif
-    <p class="row last"><button class="primary big">Save</button> <a class="button plain big" href="/offers">Cancel</a>@if(view.saved().isPresent()) <a class="button plain big" href="/offers/${view.id()}/file" download title="A file for onsite offers compare">Download</a>@endif</p>
+    <p class="row last">
+      <button class="primary big">Save</button>
+      <a class="button plain big" href="/offers">Cancel</a>
+      @if(view.saved().isPresent())
+      <a class="button plain big" href="/offers/${view.id()}/file" download
+          title="A file for onsite offers compare">Download</a>
+      @endif
+    </p>
   </form></section>
   <aside aria-labelledby="pays">
     <h2 id="pays">What it pays</h2>

@@ -92,7 +92,13 @@
     @endif
       <ul class="shortcuts">
         <li><a href="${view.panel().map(panel -> panel.letter()).orElse("/counter-offer")}">Write a counteroffer</a></li>
-        @if(view.panel().isEmpty())<li><a href="/negotiation">Practice negotiating</a></li>@else@for(var other : view.panel().get().others())<li><a href="${other.value()}">Ask ${other.name()} instead</a></li>@endfor@endif
+        @if(view.panel().isEmpty())
+        <li><a href="/negotiation">Practice negotiating</a></li>
+        @else
+        @for(var other : view.panel().get().others())
+        <li><a href="${other.value()}">Ask ${other.name()} instead</a></li>
+        @endfor
+        @endif
         <li><a href="/offers/new">Add another offer</a></li>
       </ul>
     </div>

@@ -68,7 +68,9 @@
       <li><b>Add up what you make now,</b> including the bonus and unvested stock that you'd give up. Only mention it if it's higher than their offer.</li>
       <li><b>Name what's rare about you.</b> Experience that the team needs and can't easily hire gives the recruiter a reason to ask for more.</li>
       <li>
-        <b>Ask in this order:</b> stock, which is usually the easiest to raise, then base, then sign-on. Raises build on your base: 5% of $200K is $1K more than 5% of $180K. Save remote work, relocation, vacation and a learning budget for last.
+        <b>Ask in this order:</b> stock, which is usually the easiest to raise, then base, then sign-on.
+        Raises build on your base: 5% of $200K is $1K more than 5% of $180K.
+        Save remote work, relocation, vacation and a learning budget for last.
       </li>
     </ul></div>`)</div>
   </section>

@@ -37,7 +37,15 @@
       @for(var told : view.stories())
       !{var open = told.equals(view.open().get());}
       @template.platform.web.fold(title = told.title(), note = told.note(), open = open, id = open ? "story" : null, content = @`<div class="inside">
-        <p class="hint-line aloud">@if(!told.story().toFix().isEmpty())${told.story().toFix()}. @endif@if(told.uses() > 0)You use it for ${HumanFormat.count(told.uses(), "topic", "topics")}. @endif${told.story().aloud()}</p>
+        <p class="hint-line aloud">
+          @if(!told.story().toFix().isEmpty())
+          ${told.story().toFix()}.
+          @endif
+          @if(told.uses() > 0)
+          You use it for ${HumanFormat.count(told.uses(), "topic", "topics")}.
+          @endif
+          ${told.story().aloud()}
+        </p>
         @template.platform.stories.story(story = told.story())
         @if(told.words().isPresent())@template.platform.rounds.findings(
             view = told.words().get(),
@@ -58,7 +66,13 @@
     <div class="list-head"><h2 id="gaps">${view.coverage()}</h2></div>
     @if(!view.stories().isEmpty())
     !{var first = view.groups().getFirst();}
-    <p class="hint-line" id="lacking">A story is good once a reader gives it a yes, and finds the topic in it.@if(!first.lacking().isEmpty()) ${first.name()} without a good story: ${first.lacking().size() == first.rows().size() ? "all of them" : String.join("; ", first.lacking())}.@endif</p>
+    <p class="hint-line" id="lacking">
+      A story is good once a reader gives it a yes, and finds the topic in it.
+      @if(!first.lacking().isEmpty())
+      !{boolean lacksAll = first.lacking().size() == first.rows().size();}
+      ${first.name()} without a good story: ${lacksAll ? "all of them" : String.join("; ", first.lacking())}.
+      @endif
+    </p>
     @endif
     <div class="folds">
       @for(var group : view.groups())

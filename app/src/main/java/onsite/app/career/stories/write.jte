@@ -20,11 +20,15 @@
     @if(view.question().isPresent())<input type="hidden" name="question" value="${view.question().get().slug().text()}">@endif
     <input type="hidden" name="seen" value="${view.seen()}">
     <label for="title">Name <small>only you see it</small></label>
-    <input id="title" type="text" name="title" value="${view.story().title()}" maxlength="80" required autocomplete="off" aria-invalid="${view.error("title").isEmpty() ? null : "true"}" aria-describedby="title-error">
+    <input id="title" type="text" name="title" value="${view.story().title()}" maxlength="80" required
+        autocomplete="off" aria-invalid="${view.error("title").isEmpty() ? null : "true"}"
+        aria-describedby="title-error">
     <p class="complaint" id="title-error">${view.error("title")}</p>
     @for(StorySection part : StorySection.values())
     <label for="${part.id()}">${part.label()} <small>${part.asks()}</small></label>
-    <textarea id="${part.id()}" name="${part.id()}" rows="${part == StorySection.ACTION ? 8 : 3}" aria-invalid="${view.error(part.id()).isEmpty() ? null : "true"}" aria-describedby="${part.id()}-error">${view.story().part(part)}</textarea>
+    <textarea id="${part.id()}" name="${part.id()}" rows="${part == StorySection.ACTION ? 8 : 3}"
+        aria-invalid="${view.error(part.id()).isEmpty() ? null : "true"}"
+        aria-describedby="${part.id()}-error">${view.story().part(part)}</textarea>
     <p class="${view.error(part.id()).isEmpty() ? "fix" : "complaint"}" id="${part.id()}-error">${view.error(part.id())}@for(String remark : view.remarks(part))${remark} @endfor</p>
     @endfor
     <label for="numbers">More numbers <small>for follow-up questions</small></label>

@@ -8,7 +8,12 @@
 !{var debrief = view.debrief(); var repaired = debrief.repairedAfter(); boolean broken = !debrief.score().failures().isEmpty() && repaired.isEmpty();}
 @template.platform.rounds.debrief(chrome = chrome, view = view.shared(), moment = @`
   ${view.help()}
-  @if(repaired.isPresent())<p class="lead" id="repaired">After the debrief, you got every test to pass in ${HumanFormat.clock(repaired.get())}. <a href="${view.address()}/repair">See your code</a></p>@endif
+  @if(repaired.isPresent())
+  <p class="lead" id="repaired">
+    After the debrief, you got every test to pass in ${HumanFormat.clock(repaired.get())}.
+    <a href="${view.address()}/repair">See your code</a>
+  </p>
+  @endif
   @if(!debrief.score().decisions().isEmpty())
   <table class="moves decided" id="decisions">
     <caption class="unseen">What the assistant proposed</caption>
@@ -16,7 +21,16 @@
     <tbody>@for(var each : debrief.score().decisions())
       <tr>
         <td>${HumanFormat.clock(each.at())}</td>
-        <th scope="row">${each.title()} <div class="why">${Markdown.render(each.why())}@for(var blamed : each.blamed())<p class="blamed">The cause, in ${blamed.file()}:</p><pre><code>${blamed.lines()}</code></pre>@endfor</div></th>
+        <th scope="row">
+          ${each.title()}
+          <div class="why">
+            ${Markdown.render(each.why())}
+            @for(var blamed : each.blamed())
+            <p class="blamed">The cause, in ${blamed.file()}:</p>
+            <pre><code>${blamed.lines()}</code></pre>
+            @endfor
+          </div>
+        </th>
         <td>${HumanFormat.clock(each.openFor())}</td>
         <td class="${each.look()}">${each.words()}</td>
       </tr>

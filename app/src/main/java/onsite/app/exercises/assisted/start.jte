@@ -12,7 +12,12 @@
       <p>${start.exercise().question()}</p>
       @if(view.installed())
       <form class="row" method="post">
-        @if(open.isPresent())<a class="button primary big" href="${open.get().address()}">Continue</a><button class="big">Start over</button>@else<button class="primary big">Start the clock</button>@endif
+        @if(open.isPresent())
+        <a class="button primary big" href="${open.get().address()}">Continue</a>
+        <button class="big">Start over</button>
+        @else
+        <button class="primary big">Start the clock</button>
+        @endif
       </form>
       @else
       <p class="notice warn">${about.language().label()} isn't installed on this computer, so Onsite can't run it. <a href="/setup">How to install it</a></p>
@@ -30,7 +35,11 @@
     <div class="list-head"><h2 id="how">How it works</h2></div>
     <ul class="steps">
       <li><b>Repair a small backend, extend it, and make it scale.</b> Its README has the rules, and hidden tests check them.</li>
-      <li><b>Use the assistant as much as you like.</b> About half of its proposals are wrong, even though they pass the visible tests. If you spot the mistake, click its line and discard the proposal.</li>
+      <li>
+        <b>Use the assistant as much as you like.</b>
+        About half of its proposals are wrong, even though they pass the visible tests.
+        If you spot the mistake, click its line and discard the proposal.
+      </li>
       <li><b>Answer two questions about your own code.</b> Then see what each change broke or fixed.</li>
     </ul>
   </section>

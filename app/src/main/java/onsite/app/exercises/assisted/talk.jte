@@ -5,7 +5,13 @@
   <div class="lines" id="lines" role="log" aria-label="Conversation" tabindex="0">
     <div><b>Assistant</b><p>I can explain a method, propose a change, or write a test. Nothing changes until you apply it.</p></div>
     @for(var line : view.lines())<div class="${line.mine() ? "me" : null}"><b>${line.speaker()}</b><div class="prose">${line.text()}</div></div>@endfor
-    @if(!view.choices().isEmpty())<div id="choices">@for(String request : view.choices())<form data-move="ask"><button name="text" value="${request}" data-busy="Thinking…">${request}</button></form> @endfor</div>@endif
+    @if(!view.choices().isEmpty())
+    <div id="choices">
+      @for(String request : view.choices())
+      <form data-move="ask"><button name="text" value="${request}" data-busy="Thinking…">${request}</button></form>
+      @endfor
+    </div>
+    @endif
     @if(view.undoable().isPresent())<form data-move="undo"><button class="small">${Icons.of("undo-2")}Undo “${view.undoable().get()}”</button></form>@endif
     @if(view.open().isPresent())
     !{var open = view.open().get();}
@@ -41,7 +47,11 @@
       @else
       <details class="more"><summary>Ask ${model.model()} instead</summary>
         <form data-move="allow" class="stack">
-          <p class="hint-line">This sends your code, the task, the test results and your requests to ${model.recipient()}, which is another computer${model.lacksEncryption() ? ", without encryption" : ""}.</p>
+          !{var unencrypted = model.lacksEncryption() ? ", without encryption" : "";}
+          <p class="hint-line">
+            This sends your code, the task, the test results and your requests to ${model.recipient()},
+            which is another computer${unencrypted}.
+          </p>
           <button class="small" name="address" value="${model.consentAddress()}">Allow for this round</button>
         </form>
       </details>

@@ -7,7 +7,13 @@
   <h3 id="tests-title">Run the tests to see where you are</h3>
   @else
   !{var run = view.tests().get(); long failed = run.results().stream().filter(it -> !it.passed()).count();}
-  <h3 id="tests-title">@if(run.trouble().isPresent())The tests couldn't finish@elseif(failed == 0)All ${run.results().size()} ${view.isRepair() ? "" : "visible "}tests pass@else${failed} of ${run.results().size()} tests ${failed == 1 ? "fails" : "fail"}@endif</h3>
+  @if(run.trouble().isPresent())
+  <h3 id="tests-title">The tests couldn't finish</h3>
+  @elseif(failed == 0)
+  <h3 id="tests-title">All ${run.results().size()} ${view.isRepair() ? "" : "visible "}tests pass</h3>
+  @else
+  <h3 id="tests-title">${failed} of ${run.results().size()} tests ${failed == 1 ? "fails" : "fail"}</h3>
+  @endif
   <p class="hint-line" id="tests-old" hidden="${!view.areTestsOld()}">The code has changed since this run.</p>
   @if(view.areTestsFromDebrief())<p class="hint-line">These are the debrief's results, without your own tests.</p>@endif
   @if(run.trouble().isPresent())<p class="notice bad">${run.trouble().get()}</p>@endif
@@ -18,7 +24,10 @@
     <li class="${test.passed() ? "v-ac" : "v-wa"}">
       ${Icons.of(test.passed() ? "check" : "x")}
       <div>
-        <span class="unseen">${test.passed() ? "Passed:" : "Failed:"} </span>${test.name()}@if(test.source() != TestRun.Source.VISIBLE) <span class="muted">(${test.source() == TestRun.Source.OWN ? "yours" : "hidden"})</span>@endif
+        <span class="unseen">${test.passed() ? "Passed:" : "Failed:"} </span>${test.name()}
+        @if(test.source() != TestRun.Source.VISIBLE)
+        <span class="muted">(${test.source() == TestRun.Source.OWN ? "yours" : "hidden"})</span>
+        @endif
       @if(!test.passed())<small>${test.message()}</small>@endif
       @if(!test.printed().isBlank())<pre>${test.printed()}</pre>@endif</div></li>
     @endfor

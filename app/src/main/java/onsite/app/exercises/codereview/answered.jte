@@ -4,7 +4,10 @@
 @import onsite.app.platform.web.Icons
 @param CodeReviewView view
 @param boolean repairing
-!{var review = view.review(); var outcome = review.outcome().orElseThrow(); String address = view.address(); boolean repairable = review.program().flaw() != ProgramUnderReview.Flaw.NONE && !review.isRepaired();}
+!{var review = view.review();}
+!{var outcome = review.outcome().orElseThrow();}
+!{String address = view.address();}
+!{boolean repairable = review.program().flaw() != ProgramUnderReview.Flaw.NONE && !review.isRepaired();}
 @if(review.isRepaired() && !review.isProvenByFix())
 <h2 class="verdict v-ac">${Icons.of("check")}Repaired</h2>
 <p>You changed ${HumanFormat.count(review.changedLines(), "line", "lines")}, and the judge accepts it.</p>
@@ -27,7 +30,10 @@
 @endif
 <div class="row">
   @if(repairing)
-  <form method="post" action="${address}/repair" id="repair"><input type="hidden" name="number" value="${view.round().number()}"><button class="primary" data-wait="Running all tests…">Run all tests</button></form>
+  <form method="post" action="${address}/repair" id="repair">
+    <input type="hidden" name="number" value="${view.round().number()}">
+    <button class="primary" data-wait="Running all tests…">Run all tests</button>
+  </form>
   @elseif(repairable)
   <a class="button primary" href="${address}?open=repair" autofocus="${view.order().isEmpty()}">Repair it</a>
   @endif

@@ -36,7 +36,10 @@
   <input type="hidden" name="number" value="${number}"><input type="hidden" name="claim" value="slow">
   <p id="growth">${view.growthQuestion()}</p>
   <div class="row" role="group" aria-labelledby="growth">
-    @for(var growth : CodeReviewView.GROWTHS)<button name="growth" value="${growth.notation()}" autofocus="${growth.equals(CodeReviewView.GROWTHS.getFirst())}">O(${HumanFormat.growth(growth)})</button>@endfor
+    @for(var growth : CodeReviewView.GROWTHS)
+    <button name="growth" value="${growth.notation()}"
+        autofocus="${growth.equals(CodeReviewView.GROWTHS.getFirst())}">O(${HumanFormat.growth(growth)})</button>
+    @endfor
   </div>
 </form>
 @endif

@@ -3,7 +3,11 @@
 @param PageLayout chrome
 @param ReviewDebrief view
 @template.platform.rounds.debrief(chrome = chrome, view = view.shared(), moment = @`${view.help()}`, next = @`
-  @if(view.onward().isPresent())@template.platform.rounds.onward(address = view.onward().get())@elseif(view.next().isPresent())@template.platform.practice.next(next = view.next().get(), size = "small")@endif
+  @if(view.onward().isPresent())
+  @template.platform.rounds.onward(address = view.onward().get())
+  @elseif(view.next().isPresent())
+  @template.platform.practice.next(next = view.next().get(), size = "small")
+  @endif
 `, more = @`
   @for(var each : view.reviews())
   @template.platform.rounds.fold(title = "The code for " + each.name(), content = @`

@@ -4,7 +4,9 @@
 <form class="stack" id="input-form">
   <label for="input">Write your input like the examples, or paste it from another site. You can enter several.</label>
   @if(!view.inputHelp().isEmpty())<p class="hint-line">${view.inputHelp()}</p>@endif
-  <textarea class="code" id="input" rows="4" spellcheck="false" autocomplete="off" autocapitalize="off" aria-describedby="input-trouble">${view.samples().isEmpty() ? "" : view.samples().getFirst().input()}</textarea>
+  !{var firstInput = view.samples().isEmpty() ? "" : view.samples().getFirst().input();}
+  <textarea class="code" id="input" rows="4" spellcheck="false" autocomplete="off" autocapitalize="off"
+      aria-describedby="input-trouble">${firstInput}</textarea>
   <p class="complaint" id="input-trouble" role="alert" hidden></p>
   <div class="row">
     <button data-starts>${Icons.of("play")}Run this input</button>

@@ -2,7 +2,14 @@
 @param ProblemView view
 @template.platform.submissions.blocks(statement = view.statement(), usable = true)
 @if(view.known().isPresent() || !view.problem().similarTo().isEmpty())
-<p class="hint-line" id="similar">@if(view.known().isPresent())A follow-up to <a href="/problems/${view.known().get().slug().text()}">${view.known().get().name()}</a>. @endif@if(!view.problem().similarTo().isEmpty())Similar to ${String.join(" and ", view.problem().similarTo())}.@endif</p>
+<p class="hint-line" id="similar">
+  @if(view.known().isPresent())
+  A follow-up to <a href="/problems/${view.known().get().slug().text()}">${view.known().get().name()}</a>.
+  @endif
+  @if(!view.problem().similarTo().isEmpty())
+  Similar to ${String.join(" and ", view.problem().similarTo())}.
+  @endif
+</p>
 @endif
 @template.platform.submissions.offer(problems = view.followUps())
 <div class="folds">

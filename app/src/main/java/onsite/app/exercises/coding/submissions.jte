@@ -5,7 +5,13 @@
 @template.platform.web.layout(chrome = chrome, content = @`
 <div class="page">
   @template.platform.practice.progress-tabs(current = "submissions")
-  @if(view.exercise().isPresent())<p class="trail"><a href="/submissions">All submissions</a><span aria-hidden="true">·</span><a href="${view.exercise().get().address()}">Open the exercise</a></p>@endif
+  @if(view.exercise().isPresent())
+  <p class="trail">
+    <a href="/submissions">All submissions</a>
+    <span aria-hidden="true">·</span>
+    <a href="${view.exercise().get().address()}">Open the exercise</a>
+  </p>
+  @endif
   <h1>${view.exercise().map(each -> each.name()).orElse("Submissions")}</h1>
   @if(view.next().isPresent() && view.rows().isEmpty())
   <p class="lead">Nothing here yet. Onsite keeps the code and the verdict of every attempt.</p>

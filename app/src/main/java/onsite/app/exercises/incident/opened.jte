@@ -48,12 +48,18 @@
   <ol class="waterfall">
     @for(var bar : waterfall.bars())
     <li class="${bar.error().isEmpty() ? null : "bad"}" title="${bar.details()}">
-      <span>${bar.name()}@if(!bar.error().isEmpty()) <b>${bar.error()}</b>@endif</span><svg aria-hidden="true"><rect x="${bar.from()}" width="${bar.width()}" height="8" rx="2"/></svg><small>${bar.time()}</small>
+      <span>${bar.name()}@if(!bar.error().isEmpty()) <b>${bar.error()}</b>@endif</span>
+      <svg aria-hidden="true"><rect x="${bar.from()}" width="${bar.width()}" height="8" rx="2"/></svg>
+      <small>${bar.time()}</small>
     </li>
     @endfor
   </ol>
   @elseif(part.body() instanceof SignalDetail.Tools tools)
-  <form class="row" method="post" action="${view.address()}/open" data-into="${tools.id()}">@for(var button : tools.buttons())<button name="key" value="${button.address()}">${button.name()}</button>@endfor</form>
+  <form class="row" method="post" action="${view.address()}/open" data-into="${tools.id()}">
+    @for(var button : tools.buttons())
+    <button name="key" value="${button.address()}">${button.name()}</button>
+    @endfor
+  </form>
   <div class="stack wide" id="${tools.id()}"></div>
   @endif
   @if(part.recipe().isPresent())

@@ -15,7 +15,13 @@
       <div><h3>Yours</h3><pre class="value" tabindex="0" role="group" aria-label="Yours">@template.platform.web.marked(value = wrong.results().actual(), side = "actual")</pre></div>
       @endif
       @if(!view.message().isEmpty())
-      <p class="say">@if(view.line().isPresent())<button type="button" class="small at" data-line="${view.line().get()}" data-column="0" data-severity="error" data-text="${view.message()}">Line ${view.line().get()}</button> @endif${view.message()}</p>
+      <p class="say">
+        @if(view.line().isPresent())
+        <button type="button" class="small at" data-line="${view.line().get()}" data-column="0" data-severity="error"
+            data-text="${view.message()}">Line ${view.line().get()}</button>
+        @endif
+        ${view.message()}
+      </p>
       @endif
     </li>
   </ol>

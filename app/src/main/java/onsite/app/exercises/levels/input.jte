@@ -4,7 +4,9 @@
 !{var problem = view.exercise().level(view.stage()).problem();}
 <form class="stack" id="input-form">
   <label for="input">Write one call per line, like the examples. Onsite compares your results with ours.</label>
-  <textarea class="code" id="input" rows="6" spellcheck="false" autocomplete="off" autocapitalize="off" aria-describedby="input-trouble">${InputNotation.showInput(problem.signature(), problem.examples().getFirst().input())}</textarea>
+  !{var firstInput = InputNotation.showInput(problem.signature(), problem.examples().getFirst().input());}
+  <textarea class="code" id="input" rows="6" spellcheck="false" autocomplete="off" autocapitalize="off"
+      aria-describedby="input-trouble">${firstInput}</textarea>
   <p class="complaint" id="input-trouble" role="alert" hidden></p>
   <div class="row"><button data-starts>${Icons.of("play")}Run this input</button></div>
 </form>

@@ -14,7 +14,10 @@
       !{var place = view.place().get();}
       <div>
         <h3>Where</h3>
-        <span><button type="button" class="small at" data-file="${place.file()}" data-line="${place.line()}" data-column="0" data-severity="error" data-text="${view.sentence()}">${place.file()}, line ${place.line()}</button></span>
+        <span>
+          <button type="button" class="small at" data-file="${place.file()}" data-line="${place.line()}" data-column="0"
+              data-severity="error" data-text="${view.sentence()}">${place.file()}, line ${place.line()}</button>
+        </span>
       </div>
       @endif
     </li>

@@ -8,7 +8,10 @@
 <div class="prose"><h3 id="asks">${view.stage().title()}</h3>${Markdown.render(ObjectDesignView.prompt(view.stage()))}</div>
 @template.platform.web.passages(passages = view.details())
 @for(var file : view.stage().given().entrySet())
-<details class="more" open="${view.isChanged(file.getKey())}"><summary>${file.getKey()}@if(!view.isChanged(file.getKey()))<span class="muted"> hasn't changed</span>@endif</summary>@template.platform.editor.source(
+!{boolean changed = view.isChanged(file.getKey());}
+<details class="more" open="${changed}">
+  <summary>${file.getKey()}@if(!changed)<span class="muted"> hasn't changed</span>@endif</summary>
+  @template.platform.editor.source(
     label = file.getKey(),
     language = view.stage().language().id(),
     source = file.getValue())</details>

@@ -2,7 +2,14 @@
 <table class="dense"><tbody>
   <tr>
     <td><code>web: {kind: service, machines: 4}</code></td>
-    <td>A part, below <code>components:</code>@if(!sketch). Kinds are balancer, service, sockets, worker, queue, cache, memory, cdn, database, index, model, storage, pool, external, scheduler and other@endif</td>
+    @if(sketch)
+    <td>A part, below <code>components:</code></td>
+    @else
+    <td>
+      A part, below <code>components:</code>. Kinds are balancer, service, sockets, worker, queue, cache, memory, cdn,
+      database, index, model, storage, pool, external, scheduler and other
+    </td>
+    @endif
   </tr>
   <tr><td><code>calls: [cache, {to: queue, wait: false}]</code></td><td>Makes the calls in order</td></tr>
   <tr><td><code>${sketch ? "" : "hits: 0.9, "}misses: [database]</code></td><td>What a cache asks when it doesn't have the value</td></tr>

@@ -6,7 +6,9 @@
 @param int from = -24
 !{var right = chart.width();}
 !{var bottom = chart.height() - 24;}
-<svg class="plot" viewBox="0 ${from} ${right} ${to - from}" role="img" aria-label="Chart of the last minute. Right now, p99 latency is ${live.p99()}, the median is ${live.median()}, and ${live.succeeded()} requests a second succeed.">
+!{var description = "Chart of the last minute. Right now, p99 latency is " + live.p99()
+    + ", the median is " + live.median() + ", and " + live.succeeded() + " requests a second succeed.";}
+<svg class="plot" viewBox="0 ${from} ${right} ${to - from}" role="img" aria-label="${description}">
   <text class="axis" y="-12">Latency</text>
   <path class="real" d="M${right - 128} -12h16"/><text x="${right - 106}" y="-12">p99</text><path class="half" d="M${right - 68} -12h16"/><text x="${right - 46}" y="-12">median</text>
   <text class="axis" y="${chart.bandTitle()}">Requests a second</text>

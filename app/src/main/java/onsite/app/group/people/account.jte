@@ -9,7 +9,10 @@
     <header>
       <p class="muted">Your account</p>
       <h1 id="who">${member.name()}</h1>
-      <p class="lead">You're ${member.role() == Role.ADMINISTRATOR ? "an" : "a"} ${member.role().id()} in ${chrome.visitor().group().orElseThrow().name()}${member.email().map(email -> ", and sign in as " + email).orElse("")}.</p>
+      !{var article = member.role() == Role.ADMINISTRATOR ? "an" : "a";}
+      !{var groupName = chrome.visitor().group().orElseThrow().name();}
+      !{var signIn = member.email().map(email -> ", and sign in as " + email).orElse("");}
+      <p class="lead">You're ${article} ${member.role().id()} in ${groupName}${signIn}.</p>
       <form class="row" method="post" action="/account/sign-out"><button class="big">Sign out</button></form>
     </header>
     @if(view.changed())<p class="notice" role="status">Your password has been changed. Other browsers are signed out, and your tokens are withdrawn.</p>@endif

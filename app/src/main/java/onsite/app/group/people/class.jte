@@ -26,7 +26,15 @@
     <div class="list-head"><h2 id="members">${HumanFormat.count(view.members().size(), "person", "people")}</h2></div>
     <ul class="tasks">
       @for(var member : view.members())
-      <li><div><span class="name">${member.name()}</span> <span class="time"><button class="small" name="person" value="${member.person().n()}" aria-label="Remove ${member.name()} from the class">Remove</button></span></div></li>
+      <li>
+        <div>
+          <span class="name">${member.name()}</span>
+          <span class="time">
+            <button class="small" name="person" value="${member.person().n()}"
+                aria-label="Remove ${member.name()} from the class">Remove</button>
+          </span>
+        </div>
+      </li>
       @endfor
     </ul>
   </form>
@@ -36,7 +44,14 @@
     <div class="list-head"><h2 id="invited">Invited</h2><button class="small" name="invitation" value="all">Withdraw all</button></div>
     <ul class="tasks">
       @for(var row : view.invitations())
-      <li><div><span class="name">${row.note()}</span> <span class="time">until ${row.until()}</span><button class="small" name="invitation" value="${row.n()}" aria-label="Withdraw ${row.note()}">Withdraw</button></div></li>
+      <li>
+        <div>
+          <span class="name">${row.note()}</span>
+          <span class="time">until ${row.until()}</span>
+          <button class="small" name="invitation" value="${row.n()}"
+              aria-label="Withdraw ${row.note()}">Withdraw</button>
+        </div>
+      </li>
       @endfor
     </ul>
   </form>

@@ -30,7 +30,13 @@
     <div class="list-head"><h2 id="members">${onsite.exercise.text.HumanFormat.count(view.members().size(), "person", "people")}</h2></div>
     <ul class="tasks">
       @for(var member : view.members())
-      !{var row = @`<span class="name">${member.name()}</span> @if(manages)<span class="muted wide-only">${member.email().orElse("")}</span>@endif <span class="time">${member.role() == Role.MEMBER ? "" : member.role().id()}</span>`;}
+      !{var row = @`
+        <span class="name">${member.name()}</span>
+        @if(manages)
+        <span class="muted wide-only">${member.email().orElse("")}</span>
+        @endif
+        <span class="time">${member.role() == Role.MEMBER ? "" : member.role().id()}</span>
+      `;}
       <li>@if(manages)<a href="/people/${member.person().n()}">${row}</a>@else<div>${row}</div>@endif</li>
       @endfor
     </ul>

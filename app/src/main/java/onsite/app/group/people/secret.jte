@@ -5,5 +5,11 @@
 <section class="stack secret" aria-labelledby="secret-title" data-reloads="${page}">
   <h2 id="secret-title">${title}</h2>
   <pre id="secret">${text}</pre>
-  <p class="row"><button type="button" class="primary" data-copy="secret" autofocus>${onsite.app.platform.web.Icons.of("copy")}<span class="words">Copy</span></button><span class="hint-line">${hint}</span></p>
+  <p class="row">
+    <button type="button" class="primary" data-copy="secret" autofocus>
+      ${onsite.app.platform.web.Icons.of("copy")}
+      <span class="words">Copy</span>
+    </button>
+    <span class="hint-line">${hint}</span>
+  </p>
 </section>

@@ -8,9 +8,15 @@
 <div class="page teaching">
   <h1>${view.type().title}</h1>
   <p class="lead">
-    @if(view.type() == Type.LIST)Choose a well-known list, single exercises and lessons, or both.
-    @elseif(view.type() == Type.PLAN)Everyone gets a daily plan until the due date, fitted to what they already know. People who have a plan of their own decide whether to replace it. To see where they get stuck, include a list.
-    @else Everyone goes through this company's rounds, alone or with a classmate as the interviewer. You see how many have finished, but no grades.@endif
+    @if(view.type() == Type.LIST)
+    Choose a well-known list, single exercises and lessons, or both.
+    @elseif(view.type() == Type.PLAN)
+    Everyone gets a daily plan until the due date, fitted to what they already know.
+    People who have a plan of their own decide whether to replace it. To see where they get stuck, include a list.
+    @else
+    Everyone goes through this company's rounds, alone or with a classmate as the interviewer.
+    You see how many have finished, but no grades.
+    @endif
   </p>
   <form method="post" action="/teaching/${view.type().word}" novalidate>
     <div class="fields">
@@ -21,7 +27,13 @@
           form = view,
           name = "class",
           label = "Who gets it",
-          options = @`<option value="">The whole group</option>@for(var each : view.classrooms())<option value="${each.n()}" selected="${String.valueOf(each.n()).equals(view.value("class"))}">${each.name()}</option>@endfor`)
+          options = @`
+            <option value="">The whole group</option>
+            @for(var each : view.classrooms())
+            <option value="${each.n()}"
+                selected="${String.valueOf(each.n()).equals(view.value("class"))}">${each.name()}</option>
+            @endfor
+          `)
       @endif
       @if(view.type() != Type.LIST)
       @template.platform.web.select(

@@ -10,7 +10,13 @@
     @if(view.assignments().isEmpty())
     @template.platform.web.empty(title = "Nothing is assigned", text = "When a teacher assigns something, it shows up on Today.")
     @else
-    <p class="muted">${view.shares() ? "Your teachers see no more of your work than this page shows." : "Your teachers see none of this. If you share, they see no more of your work than this page shows."}</p>
+    <p class="muted">
+      @if(view.shares())
+      Your teachers see no more of your work than this page shows.
+      @else
+      Your teachers see none of this. If you share, they see no more of your work than this page shows.
+      @endif
+    </p>
     @endif
     @if(view.consent().isPresent() || !view.assignments().isEmpty())@template.group.teaching.consent(view = view, from = "assignments")@endif
     @for(var card : view.assignments())
@@ -21,7 +27,13 @@
       @if(!card.rows().isEmpty())
       !{var rows = @`<ul class="tasks dense">
         @for(var row : card.rows())
-        <li class="${row.done() ? "done" : null}"><a href="${row.address()}">${Icons.of(row.done() ? "circle-check" : "circle")}<span class="name">${row.name()}</span> <span class="time">${row.state()}</span></a></li>
+        <li class="${row.done() ? "done" : null}">
+          <a href="${row.address()}">
+            ${Icons.of(row.done() ? "circle-check" : "circle")}
+            <span class="name">${row.name()}</span>
+            <span class="time">${row.state()}</span>
+          </a>
+        </li>
         @endfor
       </ul>`;}
       @if(card.rows().size() > 12)<details class="more"><summary>Show the exercises</summary>${rows}</details>@else${rows}@endif

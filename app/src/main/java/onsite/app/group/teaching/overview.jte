@@ -73,7 +73,10 @@
     </ul>
     <h2>Classes</h2>
     <ul class="shortcuts">
-      @for(var each : view.classrooms())<li><a href="/teaching?class=${each.n()}" aria-current="${view.chosen().filter(it -> it.n() == each.n()).isPresent() ? "page" : null}">${each.name()}</a></li>@endfor
+      @for(var each : view.classrooms())
+      !{boolean isChosen = view.chosen().filter(it -> it.n() == each.n()).isPresent();}
+      <li><a href="/teaching?class=${each.n()}" aria-current="${isChosen ? "page" : null}">${each.name()}</a></li>
+      @endfor
       <li><a href="/teaching/classes">New class</a></li>
     </ul>
     <h2>People</h2>

@@ -4,7 +4,13 @@
   @if(view.open().isEmpty())<p class="muted">Nothing left to do here.</p>@else
   <ul>
     @for(var card : view.open())
-    <li><p><a href="/assignments#assignment-${card.n()}">${card.title()}</a> <small>${card.progress().isEmpty() ? card.about() : card.progress()}. ${card.due()}.</small></p>@template.group.teaching.action(card = card)</li>
+    <li>
+      <p>
+        <a href="/assignments#assignment-${card.n()}">${card.title()}</a>
+        <small>${card.progress().isEmpty() ? card.about() : card.progress()}. ${card.due()}.</small>
+      </p>
+      @template.group.teaching.action(card = card)
+    </li>
     @endfor
   </ul>
   @endif

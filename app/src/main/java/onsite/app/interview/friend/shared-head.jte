@@ -11,7 +11,10 @@
     <button id="next-stage" name="stage" value="${timer.index() + 1}" aria-label="Next stage" title="Next stage"><span class="wide-only">Next stage</span>${Icons.of("arrow-right")}</button>
   </form>
   @endif
-  <p class="clock left" role="timer" data-seconds="${timer.usedSeconds()}" data-most="${timer.mostSeconds()}" data-ticking="${!view.paused() ? "true" : null}"><strong class="time">${timer.left()}</strong> <span class="unit">left</span></p>
+  <p class="clock left" role="timer" data-seconds="${timer.usedSeconds()}" data-most="${timer.mostSeconds()}"
+      data-ticking="${!view.paused() ? "true" : null}">
+    <strong class="time">${timer.left()}</strong> <span class="unit">left</span>
+  </p>
   <form method="post" action="${seat.address()}/${!running ? "begin" : view.paused() ? "resume" : "pause"}" data-acts>
     <button id="pause" class="${view.paused() ? "primary" : null}">${!running ? "Start the clock" : view.paused() ? "Resume" : "Pause"}</button>
   </form>

@@ -6,7 +6,10 @@
 <p class="notice">This computer isn't on a local network right now. Join one, and reload this page.</p>
 @else
 <form method="post" action="${seat.address()}/network" class="inviting">
-  <p class="notice warn">The connection isn't encrypted. Others on the network could read what you both type, take your friend's place, and run code in Onsite's sandbox on this computer. Do this at home, not in a café.</p>
+  <p class="notice warn">
+    The connection isn't encrypted. Others on the network could read what you both type, take your friend's place,
+    and run code in Onsite's sandbox on this computer. Do this at home, not in a café.
+  </p>
   @if(access.networks().size() == 1)
   <input type="hidden" name="address" value="${access.networks().getFirst().address()}">
   @else

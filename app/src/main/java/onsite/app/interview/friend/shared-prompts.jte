@@ -7,7 +7,13 @@
 @if(!prompts.isEmpty())
 <details open><summary><b>${title}</b></summary>
 <ul class="prompts" id="${what}s" data-follows>@for(var prompt : prompts)
-  <li><div>@if(!what.equals("hint"))<div class="prose ${what.equals("answer") ? "muted" : ""}">${prompt.question()}</div>@endif<div class="prose ${what.equals("follow-up") ? "muted" : ""}">${prompt.answer()}</div></div>
+  <li>
+    <div>
+      @if(!what.equals("hint"))
+      <div class="prose ${what.equals("answer") ? "muted" : ""}">${prompt.question()}</div>
+      @endif
+      <div class="prose ${what.equals("follow-up") ? "muted" : ""}">${prompt.answer()}</div>
+    </div>
   @if(prompt.shown())<span class="state solved">${Icons.of("check")}Shown</span>
   @elseif(seat.phase().equals("running"))
   <form method="post" action="${seat.address()}/show" data-acts>

@@ -19,14 +19,27 @@
         title = next.name(),
         sketch = onsite.app.platform.web.ExerciseThumbnail.named("mock"),
         text = next.action().equals("Start") ? "The clock starts right away." : "",
-        actions = @`<form method="post" action="/mocks/${view.loop().id().text()}/rounds/${next.number()}"><button class="primary big" aria-label="${next.action()}: round ${next.number()}">${next.action()}</button></form>`)
+        actions = @`
+          <form method="post" action="/mocks/${view.loop().id().text()}/rounds/${next.number()}">
+            <button class="primary big" aria-label="${next.action()}: round ${next.number()}">${next.action()}</button>
+          </form>
+        `)
     @elseif(view.step().isPresent())
     @template.platform.practice.next(next = view.step().get(), size = "low")
     @endif
     <ol class="tasks rounds" id="rounds" aria-label="Rounds">@for(var round : rounds)
       <li class="${round.next() ? "now" : round.passed() ? "passed" : round.icon().equals("circle-x") ? "failed" : null}"><div>
         ${Icons.of(round.icon())}
-        <p><span class="name">@if(round.address().isEmpty())${round.name()}@else<a href="${round.address()}">${round.name()}</a>@endif</span> @for(String line : round.lines())<span class="hint-line">${line}</span> @endfor</p>
+        <p>
+          @if(round.address().isEmpty())
+          <span class="name">${round.name()}</span>
+          @else
+          <span class="name"><a href="${round.address()}">${round.name()}</a></span>
+          @endif
+          @for(String line : round.lines())
+          <span class="hint-line">${line}</span>
+          @endfor
+        </p>
         <span class="time">${round.state()}</span>
         @if(round.again())
         <form method="post" action="/mocks/${view.loop().id().text()}/rounds/${round.number()}">
@@ -45,15 +58,35 @@
     <h2 id="about">${view.friend().isEmpty() ? "About this interview" : "Get a reader"}</h2>
     @if(!view.friend().isEmpty())<p id="friend" class="muted">${view.friend()}</p>@endif
     <details class="more" open="${view.interviewerThere()}"><summary>Let a friend interview you</summary>
-      <p>${chrome.visitor().inGroup() ? "Send this address to somebody in your group." : "Have them open this address in another browser window on this computer."} It shows the answers, so don't peek. ${view.interviewerThere() ? "Your interviewer is here." : ""}</p>
+      <p>
+        @if(chrome.visitor().inGroup())
+        Send this address to somebody in your group.
+        @else
+        Have them open this address in another browser window on this computer.
+        @endif
+        It shows the answers, so don't peek.
+        @if(view.interviewerThere())
+        Your interviewer is here.
+        @endif
+      </p>
       <p><code id="link">${view.link()}</code></p>
-      <div class="row"><button type="button" class="small" data-copy="link">${Icons.of("copy")}<span class="words">Copy</span></button><a href="${view.link()}" target="_blank" rel="noopener">Open</a></div>
+      <div class="row">
+        <button type="button" class="small" data-copy="link">
+          ${Icons.of("copy")}
+          <span class="words">Copy</span>
+        </button>
+        <a href="${view.link()}" target="_blank" rel="noopener">Open</a>
+      </div>
     </details>
     @if(!view.tips().isEmpty())
     <details class="more"><summary>Tips for ${view.loop().company()}</summary><ul class="plain-list">@for(String line : view.tips())<li>${line}</li>@endfor</ul></details>
     @endif
     <details class="more"><summary>How Onsite decides</summary>
-      <p>Onsite measures code and drawings. Your words get a vote once a language model or a friend has read them, and a round gets the lowest vote of its parts. Companies don't publish how they decide, so the rules are our own.</p>
+      <p>
+        Onsite measures code and drawings.
+        Your words get a vote once a language model or a friend has read them, and a round gets the lowest vote of its parts.
+        Companies don't publish how they decide, so the rules are our own.
+      </p>
       <p class="hint-line">To get the same questions again, use seed ${view.loop().loop().seed()}.</p>
     </details>
     </section>

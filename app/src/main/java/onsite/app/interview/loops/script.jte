@@ -9,7 +9,10 @@
 <div class="row" id="round-head">
   <h2>${plan.title()}</h2>
   <span>${state.status()}${timer.stage().isEmpty() || state.ended() ? "" : ", " + timer.stage().get().name()}</span>
-  <span class="clock" data-seconds="${timer.usedSeconds()}" data-most="${timer.mostSeconds()}" data-ticking="${state.runningSince().isPresent() ? "true" : null}"><span class="time">${HumanFormat.clock(state.used(timer.now()))}</span> of ${plan.minutes()}:00</span>
+  !{var used = HumanFormat.clock(state.used(timer.now()));}
+  !{var ticking = state.runningSince().isPresent() ? "true" : null;}
+  <span class="clock" data-seconds="${timer.usedSeconds()}" data-most="${timer.mostSeconds()}"
+      data-ticking="${ticking}"><span class="time">${used}</span> of ${plan.minutes()}:00</span>
 </div>
 @if(!round.lookedFor().isEmpty())
 <p class="hint-line">What to look for: ${String.join(" ", round.lookedFor())}</p>
@@ -139,7 +142,12 @@
       @template.interview.mock.grades(rubric = round.rubric().get(), chosen = state.interviewer())
       <label for="remark">Comment for the debrief</label>
       <textarea id="remark" name="remark" rows="3" maxlength="2000">${state.remark()}</textarea>
-      <div class="row"><button class="primary">${Icons.of("check")}Save grades</button>@if(!state.interviewer().isEmpty())<span class="state solved" id="graded">${Icons.of("check")}Saved</span>@endif</div>
+      <div class="row">
+        <button class="primary">${Icons.of("check")}Save grades</button>
+        @if(!state.interviewer().isEmpty())
+        <span class="state solved" id="graded">${Icons.of("check")}Saved</span>
+        @endif
+      </div>
       @if(!round.effect().isEmpty())<p id="effect">${round.effect()}</p>@endif
     </form>
     <section aria-labelledby="evidence-title">

@@ -30,8 +30,16 @@
     <p>Paste the request into a new chat with a capable model. It contains your answers, mixed with four samples that test the model.</p>
     @endif
     <div class="row">
-      <button type="button" class="${view.server().isEmpty() ? "primary" : null}" data-copy="request"><span class="words">${view.isCorrecting() ? "Copy the correction" : "Copy the request"}</span></button>
-      @if(view.isCorrecting())<button type="button" class="link" data-copy="whole-request"><span class="words">Copy the request again</span></button><pre id="whole-request" hidden>${view.wholeRequest()}</pre>@endif
+      !{var copyLabel = view.isCorrecting() ? "Copy the correction" : "Copy the request";}
+      <button type="button" class="${view.server().isEmpty() ? "primary" : null}" data-copy="request">
+        <span class="words">${copyLabel}</span>
+      </button>
+      @if(view.isCorrecting())
+      <button type="button" class="link" data-copy="whole-request">
+        <span class="words">Copy the request again</span>
+      </button>
+      <pre id="whole-request" hidden>${view.wholeRequest()}</pre>
+      @endif
     </div>
     <details class="more"><summary>See the text</summary><pre class="value wrapped" id="request" tabindex="0" role="group" aria-label="The text to copy">${view.request()}</pre></details>
     <form method="post" action="${view.address()}/reply" class="stack" data-once>

@@ -6,7 +6,8 @@
 !{boolean graded = view.conversation().map(it -> it.isGraded()).orElse(true);}
 !{boolean finished = question.address().isEmpty() && (!question.probed() || view.conversation().filter(it -> it.isExhausted()).isPresent());}
 @if(!question.address().isEmpty())<div class="row"><a class="button primary big" href="${question.address()}" target="_blank" rel="noopener">Open ${question.name()}</a></div>@endif
-<form method="post" action="${view.address()}/${question.probed() ? "answer" : "notes"}" class="stack" id="notes-form" autocomplete="off" data-talk="${question.probed() ? "notes-help notes-actions talk-log" : null}"
+<form method="post" action="${view.address()}/${question.probed() ? "answer" : "notes"}" class="stack" id="notes-form"
+      autocomplete="off" data-talk="${question.probed() ? "notes-help notes-actions talk-log" : null}"
       data-observe="${question.probed() ? view.address() + "/observe" : null}">
   <input type="hidden" name="talk" value="yes">
   <input type="hidden" name="item" value="${view.round().item()}"><input type="hidden" name="notes" value="yes">
@@ -18,7 +19,8 @@
     @else Write your code on its own page. What you submit there before the round ends is your result.
     @endif
   </p>
-  <textarea id="notes" name="text" rows="${question.probed() ? 6 : 9}" aria-labelledby="notes-title" aria-describedby="notes-help" maxlength="20000" required="${question.probed()}">${question.notes()}</textarea>
+  <textarea id="notes" name="text" rows="${question.probed() ? 6 : 9}" aria-labelledby="notes-title"
+      aria-describedby="notes-help" maxlength="20000" required="${question.probed()}">${question.notes()}</textarea>
   @template.platform.web.draft(draft = question.draft(), of = "notes", noun = "answer")
   @if(question.probed())@template.interview.room.thinking(model = view.model())@endif
 </form>

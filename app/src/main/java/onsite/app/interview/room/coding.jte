@@ -59,7 +59,8 @@
         @if(!CodingView.sampleInput(coding.problem()).isEmpty())
         <div class="hint-line" id="test-format"><p>${coding.inputHelp()} For example:</p><pre class="value">${CodingView.sampleInput(coding.problem())}</pre></div>
         @endif
-        <textarea class="code" id="test-input" name="input" rows="2" maxlength="20000" required spellcheck="false" aria-describedby="${CodingView.sampleInput(coding.problem()).isEmpty() ? null : "test-format"}"></textarea>
+        <textarea class="code" id="test-input" name="input" rows="2" maxlength="20000" required spellcheck="false"
+            aria-describedby="${CodingView.sampleInput(coding.problem()).isEmpty() ? null : "test-format"}"></textarea>
         @if(coding.isTraced())
         <label for="test-trace">Trace</label>
         <textarea class="code" id="test-trace" name="trace" rows="3" maxlength="4000" required spellcheck="false"

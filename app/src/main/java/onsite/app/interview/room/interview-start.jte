@@ -30,7 +30,15 @@
   @if(!view.stages().isEmpty())
   <section class="whole" aria-labelledby="stages"><div class="list-head"><h2 id="stages">How a round goes</h2></div>
     <ol class="tasks rounds">@for(var stage : view.stages())
-      <li><div><p><span class="name">${stage.name()}</span> <span class="hint-line">${stage.does().isEmpty() ? "" : stage.does().getFirst()}</span></p><span class="time">${stage.minutes().toString()} min</span></div></li>
+      <li>
+        <div>
+          <p>
+            <span class="name">${stage.name()}</span>
+            <span class="hint-line">${stage.does().isEmpty() ? "" : stage.does().getFirst()}</span>
+          </p>
+          <span class="time">${stage.minutes().toString()} min</span>
+        </div>
+      </li>
     @endfor</ol>
   </section>
   @endif

@@ -17,7 +17,8 @@
     <button aria-label="Next stage" title="Next stage"><span class="wide-only">Next stage</span>${Icons.of("arrow-right")}</button>
   </form>
   @endif
-  <p class="${timer.late() ? "clock left over" : "clock left"}" role="timer" data-seconds="${timer.usedSeconds()}" data-most="${timer.mostSeconds()}" data-ticking="${!view.round().paused() ? "true" : null}">
+  <p class="${timer.late() ? "clock left over" : "clock left"}" role="timer" data-seconds="${timer.usedSeconds()}"
+      data-most="${timer.mostSeconds()}" data-ticking="${!view.round().paused() ? "true" : null}">
     <strong class="time">${timer.left()}</strong> <span class="unit">${timer.late() ? "over" : "left"}</span>
   </p>
   @if(!view.round().paused())

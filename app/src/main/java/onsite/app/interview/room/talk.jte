@@ -8,7 +8,11 @@
   <div class="pane-head" id="questions">
     <b>Question ${view.round().item() + 1} of ${view.round().items().size()}</b><span class="space"></span>
     @if(view.round().item() > 0)<form method="post" action="${view.address()}/item"><button class="small" name="item" value="${view.round().item() - 1}">Back</button></form>@endif
-    @if(view.round().item() + 1 < view.round().items().size())<form method="post" action="${view.address()}/item"><button class="small" name="item" value="${view.round().item() + 1}">Next question</button></form>@endif
+    @if(view.round().item() + 1 < view.round().items().size())
+    <form method="post" action="${view.address()}/item">
+      <button class="small" name="item" value="${view.round().item() + 1}">Next question</button>
+    </form>
+    @endif
   </div>
   @endif
   @if(view.live())
@@ -20,7 +24,10 @@
       <b>${line.speaker()}</b>
       <div class="prose">${line.text()}</div>
       @if(conversation.offersHint(line) && view.messageBox().filter(it -> it.hasHintsLeft()).isPresent())
-      <form method="post" action="${view.address()}/hint" data-parts="talk-log clarify" data-focus="own-question"><input type="hidden" name="item" value="${view.round().item()}"><button>Yes, give me a hint</button></form>
+      <form method="post" action="${view.address()}/hint" data-parts="talk-log clarify" data-focus="own-question">
+        <input type="hidden" name="item" value="${view.round().item()}">
+        <button>Yes, give me a hint</button>
+      </form>
       @endif
     </div>
     @endfor

@@ -7,7 +7,12 @@
 @if(view.isPresent())
 !{var heard = view.get();}
 <section aria-labelledby="heard-title">
-  <div class="list-head"><h2 id="heard-title">${heard.isRehearsal() ? "Your latest recording" : "What your interviewer heard"}</h2>@if(heard.report().isPresent())<a href="${heard.address()}">Read the transcript</a>@endif</div>
+  <div class="list-head">
+    <h2 id="heard-title">${heard.isRehearsal() ? "Your latest recording" : "What your interviewer heard"}</h2>
+    @if(heard.report().isPresent())
+    <a href="${heard.address()}">Read the transcript</a>
+    @endif
+  </div>
   @if(heard.progress().isPresent())@template.interview.speech.progress(percent = heard.progress().get())@endif
   @if(!heard.trouble().isEmpty())<p class="notice warn">${heard.trouble()}</p>@endif
   @if(heard.report().isPresent())@template.interview.speech.findings(findings = heard.report().get().findings())@endif

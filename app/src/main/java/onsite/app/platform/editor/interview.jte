@@ -26,7 +26,13 @@
   @endif
   <section aria-labelledby="hints-title">
     <h2 id="hints-title">Hints</h2>
-    <p class="hint-line">${view.hintsTotal() == 0 ? "There are no hints for this one." : view.hints().isEmpty() ? "Each hint tells you more than the last." : view.hints().size() + " of " + view.hintsTotal() + " shown."}</p>
+    @if(view.hintsTotal() == 0)
+    <p class="hint-line">There are no hints for this one.</p>
+    @elseif(view.hints().isEmpty())
+    <p class="hint-line">Each hint tells you more than the last.</p>
+    @else
+    <p class="hint-line">${view.hints().size()} of ${view.hintsTotal()} shown.</p>
+    @endif
     @if(!view.hints().isEmpty())
     <ol>@for(int i = 0; i < view.hints().size(); i++)<li id="hint-${i}" tabindex="-1" class="prose">${view.hints().get(i)}</li>@endfor</ol>
     @endif

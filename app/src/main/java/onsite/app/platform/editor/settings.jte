@@ -10,7 +10,12 @@
   <div class="stack">
     <div class="field">
       <label for="editor-indent">Indentation</label>
-      <select id="editor-indent" data-preference="indent" autofocus><option value="">Default for the language</option><option value="2">2 spaces</option><option value="4">4 spaces</option><option value="tab">Tabs</option></select>
+      <select id="editor-indent" data-preference="indent" autofocus>
+        <option value="">Default for the language</option>
+        <option value="2">2 spaces</option>
+        <option value="4">4 spaces</option>
+        <option value="tab">Tabs</option>
+      </select>
     </div>
     <div class="field">
       <label for="editor-size">Font size</label>

@@ -4,4 +4,6 @@
 @param String row = "tab"
 @param String controls = null
 @param boolean hidden = false
-<button type="button" role="tab" id="${row}-${id}" aria-selected="${String.valueOf(first)}" tabindex="${first ? null : "-1"}" aria-controls="${controls == null ? "panel-" + id : controls}" hidden="${hidden}">${label}</button>
+<button type="button" role="tab" id="${row}-${id}" aria-selected="${String.valueOf(first)}"
+    tabindex="${first ? null : "-1"}" aria-controls="${controls == null ? "panel-" + id : controls}"
+    hidden="${hidden}">${label}</button>

@@ -4,7 +4,11 @@
   <button hidden disabled><%-- Enter in the field must not choose a rating. --%></button>
   <div class="list-head">
     <h2 id="done">How did it go?</h2>
-    <label class="hint-line">Minutes spent <input type="text" inputmode="numeric" name="minutes" required size="3" pattern="[1-9][0-9]?|[1-5][0-9][0-9]|600" title="A whole number from 1 to 600" value="${rate.minutes()}"></label>
+    <label class="hint-line">
+      Minutes spent
+      <input type="text" inputmode="numeric" name="minutes" required size="3" pattern="[1-9][0-9]?|[1-5][0-9][0-9]|600"
+          title="A whole number from 1 to 600" value="${rate.minutes()}">
+    </label>
   </div>
   <div class="grades">
     @for(var grade : rate.grades())

@@ -24,7 +24,16 @@
   <h2 id="${heading}">${table.title()}</h2>
   <div class="costs-frame" role="group" aria-labelledby="${heading}" tabindex="0"><table class="costs">
     <thead><tr>@for(var name : table.header())<th scope="col">${name}</th>@endfor</tr></thead>
-    <tbody>@for(var row : table.rows())<tr><th scope="row">${DisplaySanitizer.of(row.getFirst())}</th>@for(var cell : row.subList(1, row.size()))<td>${DisplaySanitizer.of(cell)}</td>@endfor</tr>@endfor</tbody>
+    <tbody>
+      @for(var row : table.rows())
+      <tr>
+        <th scope="row">${DisplaySanitizer.of(row.getFirst())}</th>
+        @for(var cell : row.subList(1, row.size()))
+        <td>${DisplaySanitizer.of(cell)}</td>
+        @endfor
+      </tr>
+      @endfor
+    </tbody>
   </table></div>
   @if(!table.note().isEmpty())<p class="hint-line">${table.note()}</p>@endif
 </section>
@@ -36,7 +45,10 @@
     <li><div class="stack">
       <h3>${remark.title()}</h3>
       <p>${DisplaySanitizer.of(remark.text())}</p>
-      <div><button type="button" class="small at" data-file="${remark.file()}" data-line="${remark.line()}" data-column="0" data-severity="info" data-text="${remark.text()}">${remark.file()}, line ${remark.line()}</button></div>
+      <div>
+        <button type="button" class="small at" data-file="${remark.file()}" data-line="${remark.line()}" data-column="0"
+            data-severity="info" data-text="${remark.text()}">${remark.file()}, line ${remark.line()}</button>
+      </div>
     </div></li>
     @endfor
   </ul>

@@ -40,7 +40,9 @@
     @if(!view.why().isEmpty())<p class="lead" id="why">${view.why()}</p>@endif
     @if(view.words().isPresent())@template.platform.rounds.findings(
         view = view.words().get(),
-        invitation = view.words().get().role() == onsite.app.platform.rounds.ReadingView.Role.OPTIONAL ? "Nobody has checked your explanation. A reader can lower this vote." : "This round gets no vote, but a reader can still give you feedback.")@endif
+        invitation = view.words().get().role() == onsite.app.platform.rounds.ReadingView.Role.OPTIONAL
+            ? "Nobody has checked your explanation. A reader can lower this vote."
+            : "This round gets no vote, but a reader can still give you feedback.")@endif
     @if(counts)@template.platform.rounds.scores(rows = view.rows())@endif
     @if(more != null)<div class="folds">${more}@if(!counts && !view.rows().isEmpty())@template.platform.rounds.fold(
         title = "What Onsite recorded",
@@ -48,7 +50,15 @@
   </section>
   <aside aria-labelledby="back">
     <div class="list-head"><h2 id="back">Look back</h2></div>
-    <ul class="shortcuts">@for(var link : view.links())<li><a href="${link.address()}">${link.name()}</a> <span>${link.note()}</span></li>@endfor<li><a href="/mocks#debriefs">All debriefs</a></li></ul>
+    <ul class="shortcuts">
+      @for(var link : view.links())
+      <li>
+        <a href="${link.address()}">${link.name()}</a>
+        <span>${link.note()}</span>
+      </li>
+      @endfor
+      <li><a href="/mocks#debriefs">All debriefs</a></li>
+    </ul>
   </aside>
 </div>
 `)

@@ -4,7 +4,11 @@
 <div class="findings" id="${id}">
   @for(var passage : view.steering())<p>This tells the reader how to grade you, so there's no vote:</p>@template.platform.rounds.quote(passage = passage)@endfor
   @if(!view.action().isEmpty() && !view.urgent())
-  <p class="row"><a class="button" href="${view.address()}">${view.action()}</a> <span class="hint-line">${view.reading().filter(it -> it.hasBegun()).isPresent() ? view.headline().getLast() : invitation}</span></p>
+  !{boolean hasBegun = view.reading().filter(it -> it.hasBegun()).isPresent();}
+  <p class="row">
+    <a class="button" href="${view.address()}">${view.action()}</a>
+    <span class="hint-line">${hasBegun ? view.headline().getLast() : invitation}</span>
+  </p>
   @endif
   @if(!view.sections().isEmpty())
   <div class="folds">@for(var section : view.sections())
@@ -26,7 +30,12 @@
         @template.platform.rounds.points(title = "Missing for a strong yes", points = section.optional())
       </details>
       @endif
-      @if(!section.followUps().isEmpty())<details class="more"><summary>What you only said when asked. Next time, say it unprompted</summary>@template.platform.rounds.exchanges(exchanges = section.followUps())</details>@endif
+      @if(!section.followUps().isEmpty())
+      <details class="more">
+        <summary>What you only said when asked. Next time, say it unprompted</summary>
+        @template.platform.rounds.exchanges(exchanges = section.followUps())
+      </details>
+      @endif
     </div>`)
   @endfor</div>
   @if(view.isOutvoted())<p>With several stories or deep dives, the median vote counts, so one no doesn't always sink you.</p>@endif

@@ -6,7 +6,12 @@
   @if(!snippets.note().isEmpty())<p class="hint-line">${snippets.note()}</p>@endif
   !{var all = snippets.all();}
   @for(int i = 0; i < all.size(); i++)
-  <div class="list-head"><h3>${all.get(i).app()}</h3><button type="button" class="link" data-copy="mcp-${i}" aria-label="Copy the lines for ${all.get(i).app()}"><span class="words">Copy</span></button></div>
+  <div class="list-head">
+    <h3>${all.get(i).app()}</h3>
+    <button type="button" class="link" data-copy="mcp-${i}" aria-label="Copy the lines for ${all.get(i).app()}">
+      <span class="words">Copy</span>
+    </button>
+  </div>
   <p class="hint-line">${all.get(i).where()}</p>
   <pre class="value wrapped" id="mcp-${i}" tabindex="0" role="group" aria-label="Lines for ${all.get(i).app()}">${all.get(i).text()}</pre>
   @endfor

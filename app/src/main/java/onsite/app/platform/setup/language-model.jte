@@ -26,7 +26,13 @@
         example = "llama3.2",
         hint = "To read your answers, it needs a context of 16,384 tokens.")
     @template.platform.web.field(form = choice.form(), name = "key", label = "Key, if the server needs one", type = "password", length = 2000, hint = choice.keyHint())
-    <div class="row"><button>${choice.server().isPresent() ? "Save" : "Turn it on"}</button>@if(choice.server().isPresent())<button form="test-model">Test it</button><button form="model-off">Turn it off</button>@endif</div>
+    <div class="row">
+      <button>${choice.server().isPresent() ? "Save" : "Turn it on"}</button>
+      @if(choice.server().isPresent())
+      <button form="test-model">Test it</button>
+      <button form="model-off">Turn it off</button>
+      @endif
+    </div>
   </form>
   @if(choice.server().isPresent())
   <form method="post" action="/setup/language-model/off" id="model-off" hidden></form>

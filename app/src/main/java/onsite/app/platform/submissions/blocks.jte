@@ -6,7 +6,14 @@
   <div class="prose">${prose.html()}</div>
   @elseif(block instanceof ProblemStatement.Block.Sample sample)
   <section class="example" aria-label="Example ${sample.number()}">
-    <header><h3>Example ${sample.number()}</h3>@if(usable)<button type="button" class="small plain muted" data-take="${sample.id()}" aria-label="Use as input: Example ${sample.number()}" title="Copy this input to the Your input tab">Use as input</button>@endif</header>
+    <header>
+      <h3>Example ${sample.number()}</h3>
+      @if(usable)
+      <button type="button" class="small plain muted" data-take="${sample.id()}"
+          aria-label="Use as input: Example ${sample.number()}"
+          title="Copy this input to the Your input tab">Use as input</button>
+      @endif
+    </header>
     <dl>
       <dt>${sample.answer().isEmpty() ? "Calls" : "Input"}</dt><dd><pre>${sample.shown()}</pre></dd>
       @if(!sample.answer().isEmpty())<dt>Answer</dt><dd><pre>${sample.answer()}</pre></dd>@endif

@@ -37,7 +37,11 @@
     <ul class="messages" aria-label="Compiler messages">
       @for(var message : messages)
       <li>
-        @if(message.line() > 0)<button type="button" class="small at" data-file="${message.file()}" data-line="${message.line()}" data-column="${message.column()}" data-severity="${message.severity()}">${files ? message.file() + ", line" : "Line"} ${message.line()}</button>@endif
+        @if(message.line() > 0)
+        <button type="button" class="small at" data-file="${message.file()}" data-line="${message.line()}"
+            data-column="${message.column()}"
+            data-severity="${message.severity()}">${files ? message.file() + ", line" : "Line"} ${message.line()}</button>
+        @endif
         <pre>${message.text()}</pre>
       </li>
       @endfor

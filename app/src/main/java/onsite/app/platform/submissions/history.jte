@@ -7,7 +7,13 @@
   <li><a href="/submissions/${row.id()}">
     <span class="verdict ${row.verdict().tone()}">${row.verdict().svg()}</span>
     <span class="name">@if(named)${row.exercise().name()}@else<time datetime="${row.at().iso()}" title="${row.at().exact()}">${row.at().words()}</time>@endif</span>
-    <small>${row.language()}@if(row.statement().isPresent())${" · " + row.statement().get().growth() + (row.statement().get().compared() ? ": " + row.statement().get().outcome().replace("not clear", "not confirmed") : " stated")}@endif</small>
+    @if(row.statement().isPresent())
+    !{var stated = row.statement().get();}
+    !{var outcome = stated.compared() ? ": " + stated.outcome().replace("not clear", "not confirmed") : " stated";}
+    <small>${row.language()} · ${stated.growth()}${outcome}</small>
+    @else
+    <small>${row.language()}</small>
+    @endif
     <span class="time"><span class="${row.verdict().tone()}">${row.verdict().label()}</span></span>
   </a></li>
   @endfor

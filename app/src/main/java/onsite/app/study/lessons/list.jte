@@ -18,7 +18,13 @@
       @for(var lesson : chapter.getValue())
       !{boolean done = view.isFinished(lesson);}
       <li class="${done ? "done" : null}">
-        <a href="${lesson.address()}">${Icons.of(done ? "circle-check" : "circle")}@if(done)<span class="unseen">Done:</span>@endif<span class="name">${lesson.title()}<small class="why">${lesson.about()}</small></span></a>
+        <a href="${lesson.address()}">
+          ${Icons.of(done ? "circle-check" : "circle")}
+          @if(done)
+          <span class="unseen">Done:</span>
+          @endif
+          <span class="name">${lesson.title()}<small class="why">${lesson.about()}</small></span>
+        </a>
       </li>
       @endfor
     </ul>

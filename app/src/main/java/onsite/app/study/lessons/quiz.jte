@@ -2,7 +2,8 @@
 @import onsite.app.platform.web.Icons
 @param LessonView view
 !{var questions = view.quiz().get().questions(); var lesson = view.lesson();}
-<form method="post" action="${lesson.address()}/check${view.checkFirst() ? "?check" : ""}#check" class="quiz" id="check" tabindex="-1" data-parts="${view.checkFirst() ? null : "check"}" data-focus="check">
+<form method="post" action="${lesson.address()}/check${view.checkFirst() ? "?check" : ""}#check" class="quiz" id="check"
+    tabindex="-1" data-parts="${view.checkFirst() ? null : "check"}" data-focus="check">
   @if(view.checkFirst() && view.answers().isEmpty())<p>Get both answers right to skip this lesson.</p>@endif
   @for(int i = 0; i < questions.size(); i++)
   !{var question = questions.get(i); String answer = view.answers().getOrDefault(i, "");}

@@ -6,7 +6,14 @@
   <li><a href="${item.address()}">
     @template.platform.web.sketch(sketch = onsite.app.platform.web.ExerciseThumbnail.of(exercise))
     <b>@if(item.runnable())Run and break: @endif${exercise.name()}</b><span>${exercise.question()}</span>
-    <small>@if(!item.standing().isEmpty())<span class="state ${item.state().id()}" title="${item.standing()}">${item.state().svg()}${item.done() ? "Done" : item.standing()}</span>@endif@template.platform.registry.difficulty(difficulty = exercise.difficulty())<span>${exercise.minutes()} min</span></small>
+    <small>
+      @if(!item.standing().isEmpty())
+      <span class="state ${item.state().id()}"
+          title="${item.standing()}">${item.state().svg()}${item.done() ? "Done" : item.standing()}</span>
+      @endif
+      @template.platform.registry.difficulty(difficulty = exercise.difficulty())
+      <span>${exercise.minutes()} min</span>
+    </small>
   </a></li>
   @endfor
 </ul>

@@ -7,7 +7,12 @@
   <ol class="tasks">
     @for(var each : dates.all())
     <li>
-      <a href="/applications/${each.application().id()}">${Icons.of("calendar")}<span class="name">${each.title()}</span> <small>${each.appointment().map(Appointment::words).orElse("")}</small> <span class="time">${each.when(dates.today())}</span></a>
+      <a href="/applications/${each.application().id()}">
+        ${Icons.of("calendar")}
+        <span class="name">${each.title()}</span>
+        <small>${each.appointment().map(Appointment::words).orElse("")}</small>
+        <span class="time">${each.when(dates.today())}</span>
+      </a>
     </li>
     @endfor
   </ol>

@@ -45,7 +45,11 @@
       @for(var day : week.getValue())
       !{var checklist = view.checklist(plan, day);}
       <section class="part">
-        <h3>${day.date().equals(plan.from()) ? "Today" : PlanView.date(day.date(), "EEEE")} <small>${PlanView.date(day.date(), "MMM d")}@if(!checklist.lines().isEmpty()) · ${checklist.summary()}@endif</small></h3>
+        <h3>
+          ${day.date().equals(plan.from()) ? "Today" : PlanView.date(day.date(), "EEEE")}
+          !{var summary = checklist.lines().isEmpty() ? "" : " · " + checklist.summary();}
+          <small>${PlanView.date(day.date(), "MMM d")}${summary}</small>
+        </h3>
         <ul class="tasks">
           @for(var line : checklist.lines())
           !{var step = line.step();}
@@ -62,7 +66,12 @@
           </li>
           @else
           <li>
-            <a href="${step.address()}">!{var why = view.reasons().of(step);}<span class="name">${step.title()}@if(!why.isEmpty())<small class="why">${why}</small>@endif</span> <small>${view.kind(step)}</small> <span class="time">${step.minutes()} min</span></a>
+            !{var why = view.reasons().of(step);}
+            <a href="${step.address()}">
+              <span class="name">${step.title()}@if(!why.isEmpty())<small class="why">${why}</small>@endif</span>
+              <small>${view.kind(step)}</small>
+              <span class="time">${step.minutes()} min</span>
+            </a>
           </li>
           @endif
           @endfor
@@ -125,7 +134,12 @@
             form = fields,
             name = "company",
             label = "Company",
-            options = @`<option value="">A typical company</option>@for(var option : view.form().companies())<option value="${option.value()}" selected="${option.chosen()}">${option.label()}</option>@endfor`)
+            options = @`
+              <option value="">A typical company</option>
+              @for(var option : view.form().companies())
+              <option value="${option.value()}" selected="${option.chosen()}">${option.label()}</option>
+              @endfor
+            `)
         @template.platform.web.select(
             form = fields,
             name = "level",
@@ -166,12 +180,23 @@
               form = adding,
               name = "topic",
               label = "Topic",
-              options = @`<option value="">None</option>@for(var option : view.form().known())<option value="${option.value()}" selected="${option.value().equals(adding.value("topic"))}">${option.label()}</option>@endfor`)
+              options = @`
+                <option value="">None</option>
+                @for(var option : view.form().known())
+                <option value="${option.value()}"
+                    selected="${option.value().equals(adding.value("topic"))}">${option.label()}</option>
+                @endfor
+              `)
           @template.platform.web.select(
               form = adding,
               name = "difficulty",
               label = "Difficulty",
-              options = @`@for(var each : Difficulty.values())<option value="${each.id()}" selected="${each.id().equals(adding.value("difficulty"))}">${HumanFormat.capitalize(each.id())}</option>@endfor`)
+              options = @`
+                @for(var each : Difficulty.values())
+                <option value="${each.id()}"
+                    selected="${each.id().equals(adding.value("difficulty"))}">${HumanFormat.capitalize(each.id())}</option>
+                @endfor
+              `)
           @template.platform.web.field(form = adding, name = "minutes", label = "Minutes")
         </div>
         <button class="big">Add</button>

@@ -24,7 +24,12 @@
       @endif
     </form>
     @if(step.field().equals("date"))
-    <form class="row" action="/welcome">${given}<label for="date">Or pick a date</label> <input class="big" id="date" type="date" name="date" min="${step.tomorrow()}" required> <button class="big">Continue</button></form>
+    <form class="row" action="/welcome">
+      ${given}
+      <label for="date">Or pick a date</label>
+      <input class="big" id="date" type="date" name="date" min="${step.tomorrow()}" required>
+      <button class="big">Continue</button>
+    </form>
     <form action="/welcome">${given}<button class="link" name="date" value="${step.unsure().get().value()}">${step.unsure().get().label()}</button></form>
     @endif
     @if(step.complaint().isPresent())<p class="complaint" role="alert">${step.complaint().get()}</p>@endif
