@@ -79,6 +79,11 @@ public record RoadmapView(
             return solved == 0 ? HumanFormat.count(total, "problem") : solved + " of " + total;
         }
 
+        /// The topic's description, or its prerequisites if the candidate isn't ready for it.
+        public String note() {
+            return standing == TopicStatus.LATER ? "Builds on " + needs + "." : sentence;
+        }
+
         /// The link's label for screen readers.
         public String spoken() {
             return name + ": " + solved + " of " + total + " solved, " + standing.label();
@@ -113,12 +118,44 @@ public record RoadmapView(
     /// A line of a name.
     public record Word(String text, String y) {}
 
+    /// The topics with one status.
+    ///
+    /// @param open whether the group is expanded
+    public record Group(TopicStatus standing, List<Topic> topics, boolean open) {
+        public Group {
+            topics = List.copyOf(topics);
+        }
+
+        /// Such as `3 topics`.
+        public String count() {
+            return HumanFormat.count(topics.size(), "topic");
+        }
+    }
+
     public RoadmapView {
         topics = List.copyOf(topics);
     }
 
+    /// The groups that have topics, starting with those to work on now.
+    public List<Group> groups() {
+        return Stream.of(TopicStatus.BEGUN, TopicStatus.READY, TopicStatus.LATER, TopicStatus.DONE)
+                .map(standing -> new Group(standing, those(standing), isOpen(standing)))
+                .filter(group -> !group.topics().isEmpty())
+                .toList();
+    }
+
+    /// The CSS class of the topic's row.
+    public String rowClass(Topic topic) {
+        return topic.id.equals(current) ? "now" : topic.standing.id();
+    }
+
+    /// Whether any topic shows how important it is.
+    public boolean showsImportance() {
+        return topics.stream().anyMatch(topic -> !topic.importance.isEmpty());
+    }
+
     /// The current topic comes first.
-    public List<Topic> those(TopicStatus standing) {
+    List<Topic> those(TopicStatus standing) {
         return topics.stream()
                 .filter(topic -> topic.standing == standing)
                 .sorted(Comparator.comparing(topic -> !topic.id.equals(current)))
@@ -126,7 +163,7 @@ public record RoadmapView(
     }
 
     /// Whether this group of topics is expanded: those to work on now are.
-    public boolean isOpen(TopicStatus standing) {
+    boolean isOpen(TopicStatus standing) {
         return standing == TopicStatus.BEGUN
                 || standing == TopicStatus.READY
                 || those(standing).stream().anyMatch(topic -> topic.id.equals(current));
