@@ -104,12 +104,13 @@ public final class TodaysList {
         int shown = due.size() > FOLLOW_UPS_MAX ? FOLLOW_UPS_MAX - 1 : due.size();
         List<Line> lines = new ArrayList<>();
         for (FollowUp each : due.subList(0, shown)) {
-            lines.add(
-                    followUp(each.title(), "/applications/" + each.application().id(), 1));
+            String address =
+                    StepIdentity.APPLICATIONS + "/" + each.application().id();
+            lines.add(followUp(each.title(), address, 1));
         }
         int more = due.size() - shown;
         if (more > 0) {
-            lines.add(followUp(more + " more follow-ups", "/applications", more));
+            lines.add(followUp(more + " more follow-ups", StepIdentity.APPLICATIONS, more));
         }
         return lines;
     }
@@ -137,10 +138,12 @@ public final class TodaysList {
 
     /// Such as `Due today`, for one of [#followUps]; empty if the step stands for several.
     String urgency(Step step) {
+        if (!(StepIdentity.of(step) instanceof StepIdentity.ApplicationFollowUp(String applicationId))) {
+            return "";
+        }
         LocalDate today = planning.date();
         return due().stream()
-                .filter(each -> step.address()
-                        .equals("/applications/" + each.application().id()))
+                .filter(each -> each.application().id().equals(applicationId))
                 .findFirst()
                 .map(each -> DateLabels.due(each.on(), today))
                 .orElse("");
@@ -253,8 +256,7 @@ public final class TodaysList {
     }
 
     private static boolean isSame(Step one, Step other) {
-        return one.title().equals(other.title())
-                || one.kind().equals(PracticeSuggester.CARDS) && other.kind().equals(PracticeSuggester.CARDS);
+        return StepIdentity.of(one).equals(StepIdentity.of(other));
     }
 
     private static boolean isProblem(Step step) {
@@ -285,26 +287,30 @@ public final class TodaysList {
             return true;
         }
         LocalDate today = planning.today();
-        if (step.kind().equals(PracticeSuggester.CARDS)) {
-            return suggestions.queue(remembered).left() == 0;
-        }
-        if (PlanSteps.round(step).isPresent()) {
-            return roundsOf(today)
-                    .anyMatch(plan -> plan.type() == PlanSteps.round(step).get());
-        }
-        if (PlanSteps.loop(step).isPresent()) { // they may be behind the plan, so any round of a loop counts
-            long earlier = all.subList(0, all.indexOf(step)).stream()
-                    .filter(each -> PlanSteps.loop(each).isPresent())
-                    .count();
-            return roundsOf(today).filter(plan -> plan.loop().isPresent()).count() > earlier;
-        }
-        return !step.exercises().isEmpty()
-                && step.ids().stream()
-                        .allMatch(id -> remembered
-                                .of(id)
-                                .map(ExerciseReviewState::day)
-                                .filter(today::equals)
-                                .isPresent());
+        return switch (StepIdentity.of(step)) {
+            case StepIdentity.Cards _ -> suggestions.queue(remembered).left() == 0;
+            case StepIdentity.Exercises(List<ExerciseId> ids) ->
+                ids.stream().allMatch(id -> wasPracticedOn(today, id, remembered));
+            case StepIdentity.MockRound round -> roundsOf(today).anyMatch(plan -> plan.type() == round.type());
+            case StepIdentity.LoopRound _ -> isLoopRoundDone(step, all, today);
+            case StepIdentity.ApplicationFollowUp _, StepIdentity.Other _ -> false;
+        };
+    }
+
+    private static boolean wasPracticedOn(LocalDate day, ExerciseId id, PracticeSnapshot remembered) {
+        return remembered
+                .of(id)
+                .map(ExerciseReviewState::day)
+                .filter(day::equals)
+                .isPresent();
+    }
+
+    /// The candidate may be behind the plan, so any round of a loop counts.
+    private boolean isLoopRoundDone(Step step, List<Step> all, LocalDate today) {
+        long earlier = all.subList(0, all.indexOf(step)).stream()
+                .filter(each -> StepIdentity.of(each) instanceof StepIdentity.LoopRound)
+                .count();
+        return roundsOf(today).filter(plan -> plan.loop().isPresent()).count() > earlier;
     }
 
     private Stream<RoundPlan> roundsOf(LocalDate today) {
