@@ -1,5 +1,5 @@
 // Reads text aloud. Only with voices on this computer: the others send the text to a company.
-import { pronounce } from "./pronounce.js";
+import { pronounce } from "./voice/pronounce.js";
 
 const speech = window.speechSynthesis;
 const VOICES_WAIT = 1500;

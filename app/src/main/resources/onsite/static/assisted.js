@@ -102,7 +102,7 @@ function openRoom(state) {
   async function save() {
     if (files.text() !== saved) await send("save");
   }
-  if (byId("session")) import("./room.js").then(({ joinSession }) => joinSession(save));
+  if (byId("session")) import("./room/room.js").then(({ joinSession }) => joinSession(save));
 
   function showResults() {
     const places = [...document.querySelectorAll("#tests [data-file]")];

@@ -7,14 +7,14 @@ import { isolateHistory } from "@codemirror/commands";
 import { HighlightStyle, syntaxHighlighting } from "@codemirror/language";
 import { lintGutter, lintKeymap } from "@codemirror/lint";
 import { tags } from "@lezer/highlight";
-import { libraryOf, membersIn } from "./completion.js";
-import { makeMarks } from "./marks.js";
-import { modeOf, withMode } from "./modes.js";
-import { namesIn } from "./names.js";
-import { onPreference, preferences, unitOf } from "./preferences.js";
-import { reindented } from "./source-text.js";
-import { namesInSchema } from "./sql.js";
-import { typing } from "./typing.js";
+import { libraryOf, membersIn } from "./editor/completion.js";
+import { makeMarks } from "./editor/marks.js";
+import { modeOf, withMode } from "./editor/modes.js";
+import { namesIn } from "./editor/names.js";
+import { onPreference, preferences, unitOf } from "./editor/preferences.js";
+import { reindented } from "./editor/source-text.js";
+import { namesInSchema } from "./editor/sql.js";
+import { typing } from "./editor/typing.js";
 
 const colors = HighlightStyle.define([
   { tag: [tags.keyword, tags.modifier, tags.operatorKeyword, tags.controlKeyword], color: "var(--code-keyword)" },
@@ -154,7 +154,7 @@ export function makeEditor({
 
   /** Without a connection, the usual keys stay. */
   async function chooseKeys() {
-    if (preferences().vim) vimKeys ??= await import("./vim.js").then((module) => module.vimKeys, () => null);
+    if (preferences().vim) vimKeys ??= await import("./editor/vim.js").then((module) => module.vimKeys, () => null);
     configure();
   }
   if (preferences().vim) chooseKeys();

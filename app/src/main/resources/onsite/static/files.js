@@ -1,6 +1,6 @@
 // The files in the editor. One text holds all of them, so that they are saved, compared and restored together.
 import { say, tabs } from "./page.js";
-import { findDefinition } from "./definitions.js";
+import { findDefinition } from "./editor/definitions.js";
 import { makeEditor } from "./editor.js";
 
 const HEADER = /^\/\/\/\/ ([A-Za-z]\w*\.(?:java|py|go|txt|md))$/;

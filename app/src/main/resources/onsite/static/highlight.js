@@ -1,6 +1,6 @@
 // Colors code that is only read, with the editor's own grammars.
 import { highlightTree, tagHighlighter, tags } from "@lezer/highlight";
-import { withMode } from "./modes.js";
+import { withMode } from "./editor/modes.js";
 
 const classes = tagHighlighter([
   { tag: [tags.keyword, tags.modifier, tags.operatorKeyword, tags.controlKeyword], class: "tok-keyword" },

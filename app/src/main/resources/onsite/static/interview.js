@@ -1,17 +1,17 @@
 // A system design interview, and the simulator: clocks, and text that's used as soon as it's typed.
 import { fetchPage, takeParts } from "./page.js";
 import { showWaiting, tickClocks } from "./live.js";
-import { draftField } from "./page-draft.js";
-import { beforeEachMessage } from "./talk.js";
+import { draftField } from "./drafts/page-draft.js";
+import { beforeEachMessage } from "./room/talk.js";
 
 const byId = (id) => document.getElementById(id);
 
 tickClocks();
 
-/** @type {import("./room.js").SavedText[]} */
+/** @type {import("./room/room.js").SavedText[]} */
 const texts = [];
 
-/** @param {import("./room.js").SavedText} text is saved before each message, and before a form leaves the page */
+/** @param {import("./room/room.js").SavedText} text is saved before each message, and before a form leaves the page */
 export function keepSaved(text) {
   texts.push(text);
 }

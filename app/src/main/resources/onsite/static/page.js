@@ -306,7 +306,7 @@ export function tabs(list, onChoose = () => {}) {
 // Only a page with pictures loads the code that draws them. If that fails, the text has the same data.
 customElements.define("example-pictures", class extends HTMLElement {
   connectedCallback() {
-    import("./pictures.js").then(({ attachPictures }) => attachPictures(this), () => {});
+    import("./pictures/pictures.js").then(({ attachPictures }) => attachPictures(this), () => {});
   }
 });
 

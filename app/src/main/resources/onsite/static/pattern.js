@@ -1,6 +1,6 @@
 // An exercise on a caching pattern: Ctrl+Enter checks it.
 import { keep, kept } from "./page.js";
-import { markOutdated } from "./run-queue.js";
+import { markOutdated } from "./editor/run-queue.js";
 
 const code = document.getElementById("code");
 const progress = document.getElementById("progress");

@@ -5,7 +5,7 @@ import { showWaiting, tickClocks } from "./live.js";
 colorAll();
 tickClocks();
 showWaiting();
-if (document.getElementById("session")) import("./room.js").then(({ joinSession }) => joinSession());
+if (document.getElementById("session")) import("./room/room.js").then(({ joinSession }) => joinSession());
 
 document.addEventListener("keydown", (event) => {
   if (event.key === "Enter" && (event.ctrlKey || event.metaKey)) event.target.form?.requestSubmit();

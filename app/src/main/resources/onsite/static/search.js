@@ -1,5 +1,5 @@
 // Search across the files in the editor, and their tree while nothing is searched for. search.jte has its parts.
-import { makeOutline } from "./outline.js";
+import { makeOutline } from "./editor/outline.js";
 
 const FOUND_MAX = 200;
 const byId = (id) => document.getElementById(id);

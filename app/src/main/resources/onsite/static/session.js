@@ -2,11 +2,11 @@
 // the interviewer.
 import { fetchPage, say, tabs, takeParts } from "./page.js";
 import { tickClocks } from "./live.js";
-import { makeOwnTests } from "./own-tests.js";
-import { draftField } from "./page-draft.js";
-import { makeRunQueue, markOutdated } from "./run-queue.js";
-import { followInterviewer, guardEnding, look } from "./room.js";
-import { beforeEachMessage, showLatest } from "./talk.js";
+import { makeOwnTests } from "./room/own-tests.js";
+import { draftField } from "./drafts/page-draft.js";
+import { makeRunQueue, markOutdated } from "./editor/run-queue.js";
+import { followInterviewer, guardEnding, look } from "./room/room.js";
+import { beforeEachMessage, showLatest } from "./room/talk.js";
 
 const byId = (id) => document.getElementById(id);
 const session = byId("session");
@@ -58,7 +58,7 @@ if (byId("code")) await startEditor(JSON.parse(byId("code").textContent));
 async function startEditor(problem) {
   const ownTests = makeOwnTests();
   const [{ makeEditor }, { addEvidence, follow }, { makeDrafts }, { makeVersions }, { indentStarters }] = await Promise.all(
-    ["./editor.js", "./judging.js", "./drafts.js", "./versions.js", "./preferences.js"].map((script) => import(script)),
+    ["./editor.js", "./judging.js", "./drafts.js", "./versions.js", "./editor/preferences.js"].map((script) => import(script)),
   );
   const nonce = document.querySelector("meta[name=csp-nonce]").content;
   indentStarters(problem.languages);

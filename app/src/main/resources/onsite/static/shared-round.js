@@ -4,8 +4,8 @@ import { defaultKeymap, history, historyKeymap } from "@codemirror/commands";
 import { makeEditor } from "./editor.js";
 import { openLine, tickClocks } from "./live.js";
 import { fetchPage, keep, kept, say, tabs, takeParts } from "./page.js";
-import { markOutdated } from "./run-queue.js";
-import { openSharedBoard } from "./shared-board.js";
+import { markOutdated } from "./editor/run-queue.js";
+import { openSharedBoard } from "./whiteboard/shared-board.js";
 import { typeTogether, unsent } from "./together.js";
 
 const PATIENCE = 10_000;

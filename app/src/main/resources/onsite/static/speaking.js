@@ -2,11 +2,11 @@
 // message box, or with a friend as the interviewer, it only records. It stays on for every page of the round.
 import { fetchPage } from "./page.js";
 import * as voice from "./aloud.js";
-import { EchoGate } from "./echo-gate.js";
-import { HandsFree } from "./hands-free.js";
-import { findOffer, offerInFirstRound, showOffer } from "./model-offer.js";
+import { EchoGate } from "./voice/echo-gate.js";
+import { HandsFree } from "./voice/hands-free.js";
+import { findOffer, offerInFirstRound, showOffer } from "./room/model-offer.js";
 import { NEEDS_HTTPS, clockOffset, record } from "./recorder.js";
-import { findForm, stayQuietWhile } from "./talk.js";
+import { findForm, stayQuietWhile } from "./room/talk.js";
 
 const byId = (id) => document.getElementById(id);
 const bar = byId("voice");

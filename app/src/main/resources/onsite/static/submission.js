@@ -2,7 +2,7 @@
 import { fetchPage } from "./page.js";
 import { colorAll } from "./highlight.js";
 import { addEvidence, announce, follow, takeEvidence } from "./judging.js";
-import { offerSteps } from "./step-buttons.js";
+import { offerSteps } from "./debugger/step-buttons.js";
 import "./story.js";
 
 colorAll();

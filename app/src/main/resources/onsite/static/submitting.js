@@ -1,7 +1,7 @@
 // Run and Submit: sends the code, follows the judging, shows and announces the result, marks lines.
 import { fetchPage, say, takeParts } from "./page.js";
 import { addEvidence, announce, follow, handIn, makeProgress } from "./judging.js";
-import { makeRunQueue, markOutdated } from "./run-queue.js";
+import { makeRunQueue, markOutdated } from "./editor/run-queue.js";
 
 const byId = (id) => document.getElementById(id);
 const resultUrl = (id) => `/submissions/${id}/result`;

@@ -2,17 +2,17 @@
 import { fetchPage, keep, kept, say, tabs, takeParts } from "./page.js";
 import { makeFiles } from "./files.js";
 import { makeSearch } from "./search.js";
-import { makeChecks } from "./checks.js";
-import { indentStarters } from "./preferences.js";
+import { makeChecks } from "./editor/checks.js";
+import { indentStarters } from "./editor/preferences.js";
 import { makeDrafts } from "./drafts.js";
 import { makeVersions } from "./versions.js";
 import { makePanes } from "./panes.js";
 import { makeSubmitting } from "./submitting.js";
-import { makeStepping } from "./stepping.js";
+import { makeStepping } from "./debugger/stepping.js";
 import { colorAll } from "./highlight.js";
 import { tickClocks } from "./live.js";
-import { joinRound } from "./room.js";
-import { makeTutor } from "./tutor.js";
+import { joinRound } from "./room/room.js";
+import { makeTutor } from "./tutor/tutor.js";
 import "./story.js";
 
 const UNDO_MILLIS = 20_000;

@@ -28,7 +28,7 @@ final class PicturesTest {
     /// Draws as on a phone. Returns each figure's text for screen readers, or says what's wrong with it.
     private static final String DRAW = """
             async (json) => {
-              const { drawPictures } = await import(new URL("pictures.js", document.querySelector("link[rel=stylesheet]").href));
+              const { drawPictures } = await import(new URL("pictures/pictures.js", document.querySelector("link[rel=stylesheet]").href));
               const { input, figures } = JSON.parse(json);
               return figures.map((figure) => {
                 const panel = drawPictures({ input, figures: [figure] }, 326);

@@ -231,7 +231,7 @@ final class SpeakingTest {
             Object spoken = page.evaluate("""
                     async (text) => {
                         const script = document.querySelector("script[src$='speaking.js']");
-                        return (await import(new URL("pronounce.js", script.src))).pronounce(text);
+                        return (await import(new URL("voice/pronounce.js", script.src))).pronounce(text);
                     }""", "Is it O(n²) if nums[i] == -1?");
             Assertions.assertThat(spoken).isEqualTo("Is it O of n squared if nums at i equals minus 1?");
         }

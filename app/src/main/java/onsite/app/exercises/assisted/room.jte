@@ -57,7 +57,14 @@
       <p class="hint-line">Plan for about ${exercise.stage(stage).minutes()} minutes.</p>
       @endif
       <details class="more"><summary>README, with the rules</summary><div class="prose">${view.readme()}</div></details>
-      @if(stage > 1 || view.isRepair())<details class="more"><summary>Earlier tasks</summary>@for(int i = 1; i < stage + (view.isRepair() ? 1 : 0); i++)<div class="prose">${view.task(i)}</div>@endfor</details>@endif
+      @if(stage > 1 || view.isRepair())
+        <details class="more">
+          <summary>Earlier tasks</summary>
+          @for(int i = 1; i < stage + (view.isRepair() ? 1 : 0); i++)
+            <div class="prose">${view.task(i)}</div>
+          @endfor
+        </details>
+      @endif
       @template.exercises.assisted.tests(view = view)
     </div>
     @endif

@@ -3,13 +3,18 @@
 @import onsite.app.platform.web.Icons
 @param PageLayout chrome
 @param CodeReviewView view
-!{var round = view.round(); var review = view.review(); var program = review.program(); boolean repairing = (review.outcome().isPresent() || view.problem().isEmpty()) && view.opened().equals("repair");}
+!{var round = view.round();}
+!{var review = view.review();}
+!{var program = review.program();}
+!{boolean repairing = (review.outcome().isPresent() || view.problem().isEmpty()) && view.opened().equals("repair");}
 @template.platform.web.layout(chrome = chrome, script = "reviewing.js", top = @`
 <header class="top">
   <h1 class="brand">${Icons.of("circle-check")}<span>Code review</span></h1>
   <ol class="road" aria-label="Programs">
     @for(int i = 0; i < round.reviews().size(); i++)
-    !{var outcome = round.reviews().get(i).outcome(); boolean good = outcome.filter(it -> it.isGood()).isPresent(); String label = i == round.number() ? (i + 1) + " of " + round.reviews().size() : outcome.map(it -> it.word()).orElse(String.valueOf(i + 1));}
+    !{var outcome = round.reviews().get(i).outcome();}
+    !{boolean good = outcome.filter(it -> it.isGood()).isPresent();}
+    !{String label = i == round.number() ? (i + 1) + " of " + round.reviews().size() : outcome.map(it -> it.word()).orElse(String.valueOf(i + 1));}
     <li class="${good ? "done" : outcome.isPresent() ? "missed" : null}" aria-current="${i == round.number() ? "step" : null}">
       <span>@if(outcome.isPresent())${Icons.of(good ? "check" : "x")}@endif${label}</span><progress max="1" value="${outcome.isPresent() ? "1" : "0"}" aria-label="${label}"></progress>
     </li>
@@ -31,7 +36,8 @@
   </section>
   <section class="desk" id="code" aria-label="Your colleague's code">
     <div class="pane-head">
-      <b>Your colleague's code</b><span class="muted">${program.language().label()}</span><span class="space"></span>@if(view.problem().isPresent())<span class="state solved">${Icons.of("check")}Passes the examples</span>@endif
+      <b>Your colleague's code</b><span class="muted">${program.language().label()}</span><span class="space"></span>@if(view.problem().isPresent())<span
+        class="state solved">${Icons.of("check")}Passes the examples</span>@endif
     </div>
     @if(repairing)
     <textarea name="text" form="repair" class="code reviewed" wrap="off" spellcheck="false" autocomplete="off" aria-label="Your repair" autofocus>${view.source()}</textarea>

@@ -15,7 +15,9 @@
     </li>
     @endfor
   </ol>
-  <p class="clock left" id="elapsed" role="timer" data-fresh><strong class="time">${view.elapsed()}</strong> <span class="unit">${shift.paged().isPresent() ? "since you were paged" : "on call"}</span></p>
+  <p class="clock left" id="elapsed" role="timer" data-fresh><strong class="time">${view.elapsed()}</strong> <span class="unit">${shift.paged().isPresent()
+      ? "since you were paged"
+      : "on call"}</span></p>
   <button type="button" data-opens="ending" aria-label="End the drill"><span>End<span class="wide-only"> the drill</span></span></button>
 </header>
 `, content = @`
@@ -55,7 +57,8 @@
         @if(panel.rows().isEmpty())<li class="muted" data-key=""><p>${panel.empty()}</p></li>@endif
         @for(var row : panel.rows())
         <li data-key="${row.key()}">
-          <button type="button" class="signal" aria-expanded="false"><span><b>${row.title()}</b><small>${row.note()}</small></span>@if(row.chart().isPresent())@template.exercises.incident.chart(chart = row.chart().get())@endif</button>
+          <button type="button" class="signal" aria-expanded="false"><span><b>${row.title()}</b><small>${row.note()}</small></span>@if(row.chart().isPresent())@template.exercises.incident.chart(
+              chart = row.chart().get())@endif</button>
           <div class="opened" hidden></div>
         </li>
         @endfor
@@ -92,14 +95,16 @@
     </div>
     @if(shift.isReady())
     <div class="answering">
-      <div id="ringing" data-fresh>@if(view.isRinging())<form method="post" action="${address}/acknowledge" data-stays="verb"><button class="primary big" id="acknowledge">Acknowledge</button></form>@endif</div>
+      <div id="ringing" data-fresh>@if(view.isRinging())<form method="post"
+        action="${address}/acknowledge" data-stays="verb"><button class="primary big" id="acknowledge">Acknowledge</button></form>@endif</div>
       <div id="pins" data-fresh>
         @if(!shift.pins().isEmpty())
         <form method="post" action="${address}/unpin" data-stays>
           <ul aria-label="Your evidence">
             @for(var pin : shift.pins())
             <li data-key="${pin.key()}">
-              <span title="${pin.text()}"><b>Pinned:</b> ${pin.text()}</span><button class="plain square small" name="key" value="${pin.key()}" aria-label="Unpin ${pin.text()}">${Icons.of("x")}</button>
+              <span title="${pin.text()}"><b>Pinned:</b> ${pin.text()}</span><button class="plain square small"
+                name="key" value="${pin.key()}" aria-label="Unpin ${pin.text()}">${Icons.of("x")}</button>
             </li>
             @endfor
           </ul>
@@ -108,7 +113,9 @@
       </div>
       <div id="state" data-fresh>@if(!view.state().isEmpty())<p class="notice">${view.state()}</p>@endif</div>
       @template.exercises.incident.act(menus = view.menus(), action = address + "/do")
-      <form class="row" method="post" action="${address}/over" data-stays><button type="button" data-opens="telling">Tell customers</button><button type="button" data-opens="noting">Note</button><button>It's over</button></form>
+      <form class="row" method="post" action="${address}/over" data-stays>
+        <button type="button" data-opens="telling">Tell customers</button><button type="button" data-opens="noting">Note</button><button>It's over</button>
+      </form>
     </div>
     @endif
   </section>
@@ -124,7 +131,12 @@
       <label><input type="checkbox" name="about" value="statement"> What we charge</label>
       <label><input type="checkbox" name="about" value="nothing"> Nothing: everything works</label>
     </fieldset>
-    <label for="next-update">Next update</label><select id="next-update" name="next"><option value="5">In 5 minutes</option><option value="10" selected>In 10 minutes</option><option value="30">In 30 minutes</option><option value="">No more updates</option></select>
+    <label for="next-update">Next update</label><select id="next-update" name="next">
+      <option value="5">In 5 minutes</option>
+      <option value="10" selected>In 10 minutes</option>
+      <option value="30">In 30 minutes</option>
+      <option value="">No more updates</option>
+    </select>
     <div class="row"><button class="primary">Send</button><button type="button" data-closes>Cancel</button></div>
   </form>
 </dialog>

@@ -16,7 +16,11 @@
     <div class="lines" id="talk-log" role="log" aria-label="Conversation" tabindex="0">
       @for(var line : lines)
       <div class="${line.candidate() ? "me" : line == lines.getLast() ? "latest" : null}"><b>${line.candidate() ? "You" : "Interviewer"}</b><p>${line.text()}</p>
-        @if(line == lines.getLast())@for(String choice : line.choices())<form method="post" action="${address}/say" data-stays="say"><button name="text" value="${choice}">${choice}</button></form>@endfor@endif
+        @if(line == lines.getLast())
+          @for(String choice : line.choices())
+            <form method="post" action="${address}/say" data-stays="say"><button name="text" value="${choice}">${choice}</button></form>
+          @endfor
+        @endif
       </div>
       @endfor
     </div>
@@ -25,7 +29,9 @@
       <form method="post" action="${address}/end"><button class="primary big">See how it went</button></form>
       @else
       <form method="post" action="${address}/say" class="row" data-stays>
-        <input type="text" id="say" name="text" maxlength="2000" required autofocus placeholder="${conversation.hasNamedCause() ? "Say it out loud, then type it" : "Ask about logs, metrics, traces or changes"}" autocomplete="off" aria-label="To the interviewer" data-once>
+        <input type="text" id="say" name="text" maxlength="2000" required autofocus
+          placeholder="${conversation.hasNamedCause() ? "Say it out loud, then type it" : "Ask about logs, metrics, traces or changes"}"
+          autocomplete="off" aria-label="To the interviewer" data-once>
         <button class="square primary" aria-label="Say it" title="Say it">${Icons.of("send")}</button>
       </form>
       @endif

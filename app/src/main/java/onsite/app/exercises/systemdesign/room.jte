@@ -5,7 +5,7 @@
 @param PageLayout chrome
 @param DesignRoomView view
 !{var now = view.now();}
-@template.platform.web.layout(chrome = chrome, script = now.step() == DesignPhase.DESIGN ? "board-page.js" : "interview.js", top = @`
+@template.platform.web.layout(chrome = chrome, script = now.step() == DesignPhase.DESIGN ? "whiteboard/board-page.js" : "interview.js", top = @`
 <header class="top" id="room-head">
   <h1 class="brand">${Icons.of("circle-check")}<span>${now.interview().title()}</span></h1>
   <ol class="road" aria-label="Steps">

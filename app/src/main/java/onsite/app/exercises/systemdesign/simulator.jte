@@ -5,9 +5,12 @@
 @import onsite.systemdesign.PaletteComponent
 @param PageLayout chrome
 @param SimulatorView view
-@template.platform.web.layout(chrome = chrome, script = "board-page.js", content = @`
+@template.platform.web.layout(chrome = chrome, script = "whiteboard/board-page.js", content = @`
 <div class="page simulator" data-reloads="${view.sheet().posted().isPresent() ? view.sheet().address() : null}">
-  !{var result = view.result(); var advice = result.flatMap(it -> it.advice()); String advised = advice.map(it -> it.advised()).orElse(""); boolean stuck = result.isPresent() && !result.get().met() && advice.isEmpty();}
+  !{var result = view.result();}
+  !{var advice = result.flatMap(it -> it.advice());}
+  !{String advised = advice.map(it -> it.advised()).orElse("");}
+  !{boolean stuck = result.isPresent() && !result.get().met() && advice.isEmpty();}
   <header><p class="trail"><a href="/systems">All systems</a></p><h1>Simulator</h1></header>
   <div id="ran" class="stack">
     @if(result.isEmpty())
@@ -16,7 +19,9 @@
         size = "small",
         eyebrow = "Start here",
         title = "What maxes out first?",
-        text = view.mistakes().isEmpty() ? "Put this design under load, and see how busy each part gets. Then add parts or machines until it holds." : "Fix the design first. You'll find the error below the text.",
+        text = view.mistakes().isEmpty()
+            ? "Put this design under load, and see how busy each part gets. Then add parts or machines until it holds."
+            : "Fix the design first. You'll find the error below the text.",
         actions = @`<button form="design" class="primary big" name="do" value="run" data-wait="Running…">Run it</button>`)
     @else
     <div class="result-head ${result.get().met() ? "good" : "bad"}">
@@ -31,7 +36,8 @@
     @if(advice.isPresent())<div id="advice">@for(String sentence : advice.get().sentences())<p>${sentence}</p>@endfor</div>@endif
     <div class="row">
       @if(stuck)<button form="design" class="primary big" name="do" value="advise" data-wait="Trying changes…">Find a fix</button>@endif
-      @if(!advised.isEmpty())<input form="design" type="hidden" name="advised" value="${advised}"><button form="design" class="primary big" name="do" value="apply" data-wait="Running…">Apply it and run</button>@endif
+      @if(!advised.isEmpty())<input form="design" type="hidden" name="advised" value="${advised}"><button form="design" class="primary big" name="do" value="apply"
+        data-wait="Running…">Apply it and run</button>@endif
       <button form="design" class="${stuck || !advised.isEmpty() ? "big" : "primary big"}" name="do" value="run" data-wait="Running…">Run it</button>
     </div>
     </div>
@@ -50,7 +56,12 @@
     <div class="list-head"><h2>Change the design</h2><p id="price" class="muted">@if(!view.cost().isEmpty())<span id="cost"><strong>${view.cost()}</strong> a month</span>@endif</p></div>
     <div class="inline without-script">
       <label>New part <select id="part" name="part">@for(PaletteComponent part : PaletteComponent.values())<option value="${part.id()}">${part.label()}</option>@endfor</select></label>
-      <label>Called by <select id="caller" name="caller">@for(String name : view.names())<option value="${name}">${MetricFormat.label(name)}</option>@endfor<option value="">nothing</option></select></label>
+      <label>Called by <select id="caller" name="caller">
+        @for(String name : view.names())
+          <option value="${name}">${MetricFormat.label(name)}</option>
+        @endfor
+        <option value="">nothing</option>
+      </select></label>
       <button id="add-part" name="do" value="add">Add</button>
     </div>
     <details class="more" id="as-text" open="${view.changed()}"><summary>Edit the load and objective as text</summary>

@@ -14,7 +14,8 @@
   <div class="whole">
     <div class="list-head">
       <h1 class="problem-name" id="name">${guide.name()}</h1>
-      <p class="muted">Running on @if(live.address().startsWith("http"))<a href="${live.address()}" rel="external">${live.address().replace("http://", "")}</a>@else<code>${live.address()}</code>@endif</p>
+      <p class="muted">Running on @if(live.address().startsWith("http"))<a href="${live.address()}"
+        rel="external">${live.address().replace("http://", "")}</a>@else<code>${live.address()}</code>@endif</p>
     </div>
     <div id="task" class="last">@if(!reading.experiments().isEmpty())
       !{var current = reading.experiments().get(live.experiment());}
@@ -25,7 +26,8 @@
           <p>Watch ${current.watch()}</p>
           <details class="more"><summary>Show the answer</summary><div class="prose reading">${current.explanation()}</div></details>
         </div>
-        <form class="row experiment" method="post" action="/systems/${guide.slug()}/${live.needsRepair() ? "repair" : "experiments/" + live.experiment()}" data-parts="controls live task others" data-focus="go">
+        <form class="row experiment" method="post" action="/systems/${guide.slug()}/${live.needsRepair() ? "repair" : "experiments/" + live.experiment()}"
+          data-parts="controls live task others" data-focus="go">
           <button id="go" class="${live.needsRepair() ? "big" : "primary big"}">${live.needsRepair() ? "Repair it" : "Try it"}</button>
         </form>
       </section>

@@ -49,7 +49,9 @@
     </div>
   </section>
   <aside class="stack wide link-facts" aria-label="Notes and link">
-    <div id="notes-shown" data-follows hidden="${view.notes().isBlank()}">@if(!view.notes().isBlank())<h2>${seat.interviews() ? "Your notes" : seat.other() + "'s notes"}</h2><p class="asks">${view.notes()}</p>@endif</div>
+    <div id="notes-shown" data-follows hidden="${view.notes().isBlank()}">@if(!view.notes().isBlank())<h2>${seat.interviews()
+        ? "Your notes"
+        : seat.other() + "'s notes"}</h2><p class="asks">${view.notes()}</p>@endif</div>
     <div class="stack" id="access" data-follows>
       <h2>This page</h2>
       @if(!seat.host())
@@ -57,7 +59,9 @@
       @elseif(access.link().isEmpty())
       <p class="muted">${seat.other()} can no longer open it.</p>
       @else
-      <p class="muted">${seat.other()} can read it until ${access.until()}.@if(access.home()) ${access.open() ? "It's open to your network for up to an hour." : "It's closed to your network."}@endif</p>
+      <p class="muted">${seat.other()} can read it until ${access.until()}.@if(access.home()) ${access.open()
+          ? "It's open to your network for up to an hour."
+          : "It's closed to your network."}@endif</p>
       @if(access.home() && !access.open())<details class="more"><summary>Open it to the network</summary>@template.interview.friend.shared-network(seat = seat, access = access)</details>@endif
       <div class="row">
         @if(access.open())<form method="post" action="${seat.address()}/network"><button class="small">Close it to the network</button></form>@endif

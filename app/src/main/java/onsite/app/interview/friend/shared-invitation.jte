@@ -3,7 +3,9 @@
 @param PageLayout chrome
 @param onsite.app.interview.friend.SharedRoundView.Invitation view
 !{var seat = view.seat(); var access = view.access(); boolean over = seat.phase().equals("called-off");}
-!{gg.jte.Content link = @`<div class="inviting"><code id="link">${access.link()}</code><button type="button" class="${access.home() && !access.open() ? "" : "primary big"}" data-copy="link">${Icons.of("copy")}<span class="words">Copy the link</span></button></div>`;}
+!{gg.jte.Content link = @`<div class="inviting"><code id="link">${access.link()}</code><button type="button"
+  class="${access.home() && !access.open() ? "" : "primary big"}"
+  data-copy="link">${Icons.of("copy")}<span class="words">Copy the link</span></button></div>`;}
 @template.platform.web.layout(chrome = chrome, script = "shared-round.js", content = @`
 @template.interview.friend.shared-seat(seat = seat)
 <div class="page beside">
@@ -19,7 +21,9 @@
     <details class="more" id="same-computer"><summary>We share this computer</summary><p>Have your friend open this link in another window.</p>${link}</details>
     @else
     <h1 id="title">${seat.interviews() ? "Who do you want to interview?" : "Who will interview you?"}</h1>
-    <p class="lead">Send this link to a friend. ${seat.interviews() ? "They'll be the candidate, and you'll get the questions." : "It leads to the questions, hints and answers, so don't use it yourself."}</p>
+    <p class="lead">Send this link to a friend. ${seat.interviews()
+        ? "They'll be the candidate, and you'll get the questions."
+        : "It leads to the questions, hints and answers, so don't use it yourself."}</p>
     ${link}
     <p><span class="presence" id="presence" role="status" data-there="false">Your friend isn't here yet</span></p>
     @endif
@@ -34,7 +38,9 @@
       <li><b>Until ${access.until()}.</b> Your friend can come back to the debrief for 30 days.</li>
       @if(access.home())
       <li>
-        <b>${access.open() ? "Open to your network." : "Closed to your network."}</b> ${access.open() ? "It closes" : "If you open it, it closes again"} an hour after the round, or when you stop Onsite.
+        <b>${access.open() ? "Open to your network." : "Closed to your network."}</b> ${access.open()
+            ? "It closes"
+            : "If you open it, it closes again"} an hour after the round, or when you stop Onsite.
       </li>
       @endif
     </ul>

@@ -5,7 +5,13 @@
 @param PageLayout chrome
 @param onsite.app.interview.friend.SharedRoundView view
 !{var seat = view.seat(); boolean running = seat.phase().equals("running"); boolean coding = !view.languages().isEmpty();}
-!{gg.jte.Content task = @`@if(view.task().get().statement().isPresent())<div class="blocks">@template.platform.submissions.blocks(statement = view.task().get().statement().get())</div>@else<div class="prose">${view.task().get().asks()}</div>@endif`;}
+!{gg.jte.Content task = @`
+  @if(view.task().get().statement().isPresent())
+    <div class="blocks">@template.platform.submissions.blocks(statement = view.task().get().statement().get())</div>
+  @else
+    <div class="prose">${view.task().get().asks()}</div>
+  @endif
+`;}
 @template.platform.web.layout(chrome = chrome, script = "shared-round.js", top = @`@template.interview.friend.shared-head(view = view)`, content = @`
 @template.interview.friend.shared-seat(seat = seat, language = view.language())
 <div class="tabs phone-tabs" role="tablist" aria-label="Parts of the page">
@@ -28,11 +34,23 @@
     </details>
     @if(guide.rubric().isPresent())
     <details class="more"><summary>What the grades mean</summary>
-    @for(var criterion : guide.rubric().get().criteria())<h3>${criterion.name()}</h3><dl class="anchors">@for(var grade : Grade.values())<div><dt>${grade.label()}</dt><dd>${criterion.anchor(grade)}</dd></div>@endfor</dl>@endfor
+    @for(var criterion : guide.rubric().get().criteria())
+      <h3>${criterion.name()}</h3>
+      <dl class="anchors">
+        @for(var grade : Grade.values())
+          <div><dt>${grade.label()}</dt><dd>${criterion.anchor(grade)}</dd></div>
+        @endfor
+      </dl>
+    @endfor
     </details>
     @endif
     </div>
-    <section id="looked-for" data-follows>@if(!guide.lookedFor().isEmpty())<h3>In this stage, look for</h3><ul class="plain-list">@for(String line : guide.lookedFor())<li>${line}</li>@endfor</ul>@endif</section>
+    <section id="looked-for" data-follows>@if(!guide.lookedFor().isEmpty())<h3>In this stage, look for</h3>
+      <ul class="plain-list">
+        @for(String line : guide.lookedFor())
+          <li>${line}</li>
+        @endfor
+      </ul>@endif</section>
     @template.interview.friend.shared-prompts(seat = seat, prompts = guide.answers(), what = "answer", title = "If " + seat.other() + " asks")
     @template.interview.friend.shared-prompts(seat = seat, prompts = guide.hints(), what = "hint", title = "If " + seat.other() + " is stuck")
     @template.interview.friend.shared-prompts(
@@ -78,15 +96,23 @@
     @elseif(coding)
     <div id="editor"></div>
     <div class="output" id="runs" data-follows data-code="${view.judgedCode().orElse(null)}" data-pending="${view.result().filter(it -> it.pending()).isPresent() ? "verdict" : null}">
-      @if(view.result().isPresent())@if(view.result().get().verdict().isPresent())@template.platform.submissions.result(result = view.result().get())@else<p><span class="verdict v-wait">${Icons.of("circle-dashed")}Running</span></p>@endif@endif
+      @if(view.result().isPresent())
+        @if(view.result().get().verdict().isPresent())
+          @template.platform.submissions.result(result = view.result().get())
+        @else
+          <p><span class="verdict v-wait">${Icons.of("circle-dashed")}Running</span></p>
+        @endif
+      @endif
     </div>
     <form method="post" action="${seat.address()}/run" class="actions" id="running" data-acts>
       <details class="more">
         <summary>Run an input of your own</summary>
-        <textarea class="code" id="own-input" name="input" rows="2" maxlength="20000" spellcheck="false" aria-label="Your input. Leave it empty to run the examples." placeholder="${view.task().get().sampleInput()}"></textarea>
+        <textarea class="code" id="own-input" name="input" rows="2" maxlength="20000" spellcheck="false"
+          aria-label="Your input. Leave it empty to run the examples." placeholder="${view.task().get().sampleInput()}"></textarea>
       </details>
       <span class="hint-line" id="queued" role="status"></span>
-      <span class="together"><button id="run" title="Ctrl+Enter">${Icons.of("play")}Run</button><button id="submit" class="${seat.interviews() ? null : "primary"}" name="scope" value="all" title="Ctrl+Shift+Enter">Run all tests</button></span>
+      <span class="together"><button id="run" title="Ctrl+Enter">${Icons.of("play")}Run</button><button id="submit"
+        class="${seat.interviews() ? null : "primary"}" name="scope" value="all" title="Ctrl+Shift+Enter">Run all tests</button></span>
     </form>
     @else
     @template.interview.friend.shared-picture(view = SharedDiagramRoutes.View.blank())
@@ -99,7 +125,10 @@
     <div id="own-notes"></div>
     @if(view.guide().get().rubric().isPresent())
     <div class="answering">@for(var criterion : view.guide().get().rubric().get().criteria())
-      <fieldset class="grade"><legend>${criterion.name()}</legend>@for(var grade : Grade.values())<label title="${criterion.anchor(grade)}"><input type="radio" name="grade.${criterion.id()}" value="${grade.id()}"><span>${grade.label()}</span></label>@endfor</fieldset>
+      <fieldset class="grade">
+        <legend>${criterion.name()}</legend>
+        @for(var grade : Grade.values())<label title="${criterion.anchor(grade)}"><input type="radio" name="grade.${criterion.id()}" value="${grade.id()}"><span>${grade.label()}</span></label>@endfor
+      </fieldset>
     @endfor</div>
     @endif
   </section>

@@ -19,7 +19,8 @@
     <details class="more"><summary>How this company interviews</summary><ul class="plain-list">@for(String line : view.style())<li>${line}</li>@endfor</ul></details>
     @endif
   </header>
-  <div id="round" data-number="${view.round().isPresent() ? view.round().get().timer().round().plan().number() : 0}" data-over="${view.round().isPresent() && view.round().get().timer().round().ended() ? "true" : null}">
+  <div id="round" data-number="${view.round().isPresent() ? view.round().get().timer().round().plan().number() : 0}"
+    data-over="${view.round().isPresent() && view.round().get().timer().round().ended() ? "true" : null}">
   @if(view.round().isEmpty())
   <div class="empty"><strong>No round yet</strong><p>You'll see the script here when the candidate starts a round.</p></div>
   @else

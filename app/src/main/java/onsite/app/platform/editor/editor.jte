@@ -84,14 +84,16 @@
       @endif
     </div>
   </section>
-  <div class="splitter upright" role="separator" tabindex="0" aria-orientation="vertical" aria-label="Width of the problem" aria-controls="pane-statement" data-pane="statement" aria-valuemin="20" aria-valuemax="70" aria-valuenow="42">
+  <div class="splitter upright" role="separator" tabindex="0" aria-orientation="vertical" aria-label="Width of the problem"
+    aria-controls="pane-statement" data-pane="statement" aria-valuemin="20" aria-valuemax="70" aria-valuenow="42">
   </div>
   <div class="work">
     <section class="pane pane-editor" id="pane-editor" aria-label="Code">
       <div class="pane-head">
         <fieldset class="languages" id="languages" hidden="${code.languages().size() == 1}">
           <legend class="unseen">Language</legend>
-          @for(var each : code.languages())<label><input type="radio" name="language" value="${each.language()}" checked="${each.language().equals(code.language())}"><span>${each.label()}</span></label>@endfor
+          @for(var each : code.languages())<label><input type="radio" name="language" value="${each.language()}"
+            checked="${each.language().equals(code.language())}"><span>${each.label()}</span></label>@endfor
         </fieldset>
         <div id="files" class="${project ? "project" : null}"></div>
         <span class="saved" id="saved"></span>
@@ -127,7 +129,8 @@
       </div>
       @if(hasSteps)@template.platform.editor.debugger()@endif
     </section>
-    <div class="splitter flat" role="separator" tabindex="0" aria-orientation="horizontal" aria-label="Height of the result" aria-controls="pane-result" data-pane="result-below" aria-valuemin="10" aria-valuemax="80" aria-valuenow="40">
+    <div class="splitter flat" role="separator" tabindex="0" aria-orientation="horizontal" aria-label="Height of the result"
+      aria-controls="pane-result" data-pane="result-below" aria-valuemin="10" aria-valuemax="80" aria-valuenow="40">
     </div>
     <section class="pane pane-result" id="pane-result" aria-label="Result">
       <div class="pane-head">
@@ -149,7 +152,9 @@
           !{var noResult = @`
           <div id="result" class="result blocks">
             ${editor.result().advice()}
-            <p class="hint-line">@if(code.samples())Run ${project ? "your tests" : "the samples"} with <kbd>Ctrl</kbd> <kbd>Enter</kbd>. @endif Submit with <kbd>Ctrl</kbd> <kbd>Shift</kbd> <kbd>Enter</kbd>.</p>
+            <p class="hint-line">@if(code.samples())Run ${project
+                ? "your tests"
+                : "the samples"} with <kbd>Ctrl</kbd> <kbd>Enter</kbd>. @endif Submit with <kbd>Ctrl</kbd> <kbd>Shift</kbd> <kbd>Enter</kbd>.</p>
           </div>`;}
           @if(editor.result().last().isPresent())${editor.result().last().get()}<template id="no-result">${noResult}</template>@else${noResult}@endif
           @if(tutor.isPresent())
@@ -158,7 +163,9 @@
           @endif
         </div>
         @for(var tab : editor.tabs())
-        <div role="tabpanel" id="panel-${tab.id()}" aria-labelledby="tab-${tab.id()}" tabindex="0" hidden><div id="${tab.id()}-part" class="blocks" data-fresh="${tab.drawn() ? "draft" : null}">${tab.content()}</div></div>
+        <div role="tabpanel" id="panel-${tab.id()}" aria-labelledby="tab-${tab.id()}" tabindex="0" hidden>
+          <div id="${tab.id()}-part" class="blocks" data-fresh="${tab.drawn() ? "draft" : null}">${tab.content()}</div>
+        </div>
         @endfor
         @if(several)<div role="tabpanel" id="panel-search" aria-labelledby="tab-search" tabindex="0" hidden>@template.platform.editor.search()</div>@endif
           <div role="tabpanel" id="panel-history" aria-labelledby="tab-history" tabindex="0" hidden>

@@ -24,7 +24,8 @@
   </div>
   <div class="framed numbered" data-name="${file.name()}">
     <pre class="numbers" aria-hidden="true">${file.numbers()}</pre>
-    <pre class="text" role="region" tabindex="0" aria-label="${file.name()}"><code id="code-${file.name()}" class="language-${file.name().matches(".*[.](txt|md)") ? "text" : view.language().id()}">${file.text()}</code></pre>
+    <pre class="text" role="region" tabindex="0"
+      aria-label="${file.name()}"><code id="code-${file.name()}" class="language-${file.name().matches(".*[.](txt|md)") ? "text" : view.language().id()}">${file.text()}</code></pre>
   </div>
   @endfor
   @if(view.diff().isPresent())

@@ -56,114 +56,118 @@ public final class Assets {
             "career.css",
             "people.css");
 
+    /// Paths in the static folder. A jar has no folder to list, so `AssetsTest` checks that this list is complete.
     private static final List<String> SCRIPTS = List.of(
-            "early.js",
-            "page.js",
-            "list.js",
-            "workbench.js",
-            "files.js",
-            "search.js",
-            "submitting.js",
-            "run-queue.js",
-            "page-draft.js",
-            "form-draft.js",
-            "own-list.js",
-            "own-tests.js",
-            "interview.js",
-            "whiteboard.js",
-            "board-clipboard.js",
-            "board-commands.js",
-            "board-drafts.js",
-            "board-dom.js",
-            "board-edits.js",
-            "board-export.js",
-            "board-field.js",
-            "board-geometry.js",
-            "board-gestures.js",
-            "board-history.js",
-            "board-inspector.js",
-            "board-keys.js",
-            "board-page.js",
-            "board-pointer.js",
-            "board-scene.js",
-            "board-state.js",
-            "board-sync.js",
-            "board-viewport.js",
-            "shared-board.js",
-            "incident.js",
-            "shop-line.js",
-            "editor.js",
-            "modes.js",
-            "preferences.js",
-            "source-text.js",
-            "inference.js",
-            "completion.js",
-            "names.js",
-            "vim.js",
-            "sql.js",
-            "definitions.js",
-            "outline.js",
-            "marks.js",
-            "checks.js",
-            "pictures.js",
-            "picture-graphs.js",
-            "picture-scenes.js",
-            "step-solution.js",
-            "stepping.js",
-            "debugger.js",
-            "step-buttons.js",
-            "step-collections.js",
-            "step-dom.js",
-            "step-graph-layout.js",
-            "step-graphs.js",
-            "step-charts.js",
-            "step-indexes.js",
-            "step-lists.js",
-            "step-marks.js",
-            "step-nodes.js",
-            "step-replay.js",
-            "step-scene.js",
-            "step-trees.js",
-            "step-values.js",
-            "step-view.js",
-            "step-words.js",
-            "typing.js",
-            "drafts.js",
-            "versions.js",
-            "panes.js",
-            "judging.js",
-            "highlight.js",
-            "session.js",
-            "talk.js",
-            "tutor.js",
-            "interviewer.js",
-            "live.js",
-            "leaving.js",
-            "room.js",
-            "together.js",
-            "shared-round.js",
-            "review.js",
-            "formulas.js",
-            "reviewing.js",
+            "aloud.js",
             "assisted.js",
             "breathing.js",
-            "submission.js",
-            "story.js",
-            "lesson.js",
-            "system.js",
-            "pattern.js",
-            "importing.js",
-            "pasting.js",
-            "speaking.js",
-            "recorder.js",
-            "microphone.js",
-            "aloud.js",
-            "pronounce.js",
-            "echo-gate.js",
-            "hands-free.js",
-            "model-offer.js",
+            "drafts.js",
+            "early.js",
+            "editor.js",
+            "files.js",
             "heard.js",
-            "rehearse.js");
+            "highlight.js",
+            "importing.js",
+            "incident.js",
+            "interview.js",
+            "interviewer.js",
+            "judging.js",
+            "list.js",
+            "live.js",
+            "microphone.js",
+            "page.js",
+            "panes.js",
+            "pasting.js",
+            "pattern.js",
+            "recorder.js",
+            "rehearse.js",
+            "review.js",
+            "reviewing.js",
+            "search.js",
+            "session.js",
+            "shared-round.js",
+            "speaking.js",
+            "story.js",
+            "submission.js",
+            "submitting.js",
+            "system.js",
+            "together.js",
+            "versions.js",
+            "workbench.js",
+            "debugger/debugger.js",
+            "debugger/step-buttons.js",
+            "debugger/step-charts.js",
+            "debugger/step-collections.js",
+            "debugger/step-dom.js",
+            "debugger/step-graph-layout.js",
+            "debugger/step-graphs.js",
+            "debugger/step-indexes.js",
+            "debugger/step-lists.js",
+            "debugger/step-marks.js",
+            "debugger/step-nodes.js",
+            "debugger/step-replay.js",
+            "debugger/step-scene.js",
+            "debugger/step-solution.js",
+            "debugger/step-trees.js",
+            "debugger/step-values.js",
+            "debugger/step-view.js",
+            "debugger/step-words.js",
+            "debugger/stepping.js",
+            "drafts/form-draft.js",
+            "drafts/page-draft.js",
+            "editor/checks.js",
+            "editor/completion.js",
+            "editor/definitions.js",
+            "editor/inference.js",
+            "editor/marks.js",
+            "editor/modes.js",
+            "editor/names.js",
+            "editor/outline.js",
+            "editor/preferences.js",
+            "editor/run-queue.js",
+            "editor/source-text.js",
+            "editor/sql.js",
+            "editor/typing.js",
+            "editor/vim.js",
+            "incident/shop-line.js",
+            "pictures/picture-graphs.js",
+            "pictures/picture-scenes.js",
+            "pictures/pictures.js",
+            "room/leaving.js",
+            "room/model-offer.js",
+            "room/own-tests.js",
+            "room/room.js",
+            "room/talk.js",
+            "shared/dom.js",
+            "shared/requests.js",
+            "study/formulas.js",
+            "study/lesson.js",
+            "study/own-list.js",
+            "tutor/tutor.js",
+            "voice/echo-gate.js",
+            "voice/hands-free.js",
+            "voice/pronounce.js",
+            "whiteboard/board-clipboard.js",
+            "whiteboard/board-commands.js",
+            "whiteboard/board-dom.js",
+            "whiteboard/board-drafts.js",
+            "whiteboard/board-edits.js",
+            "whiteboard/board-export.js",
+            "whiteboard/board-field.js",
+            "whiteboard/board-geometry.js",
+            "whiteboard/board-gestures.js",
+            "whiteboard/board-history.js",
+            "whiteboard/board-inspector.js",
+            "whiteboard/board-keys.js",
+            "whiteboard/board-page.js",
+            "whiteboard/board-pointer.js",
+            "whiteboard/board-scene.js",
+            "whiteboard/board-state.js",
+            "whiteboard/board-sync.js",
+            "whiteboard/board-viewport.js",
+            "whiteboard/shared-board.js",
+            "whiteboard/whiteboard.js");
+
     private static final List<String> FILES = Stream.of(
                     STYLES, SCRIPTS, List.of("debugger.css", "pictures.css", "mark.svg"))
             .flatMap(List::stream)
@@ -254,12 +258,16 @@ public final class Assets {
         return hash;
     }
 
-    /// The address of one of our own files.
+    /// The address of one of our own files, such as `editor/vim.js`, or of a library's file.
     public String url(String file) {
-        if (!file.contains("/") && !FILES.contains(file)) {
+        if (!FILES.contains(file) && !isInJar(file)) {
             throw new IllegalArgumentException(file + " is not among the files that are served");
         }
-        return "/assets/" + hash + "/" + file;
+        return hashedUrl(file);
+    }
+
+    private String hashedUrl(String path) {
+        return "/assets/" + hash + "/" + path;
     }
 
     public List<String> styleUrls() {
@@ -270,7 +278,7 @@ public final class Assets {
     public List<String> moduleUrls() {
         return modules.entrySet().stream()
                 .filter(entry -> !entry.getKey().endsWith("/") && !ON_DEMAND.contains(entry.getKey()))
-                .map(entry -> url(entry.getValue().substring(1)))
+                .map(entry -> hashedUrl(entry.getValue().substring(1)))
                 .toList();
     }
 
@@ -279,7 +287,7 @@ public final class Assets {
         ObjectNode imports = JsonNodeFactory.instance.objectNode();
         modules.forEach((name, path) -> {
             if (!name.endsWith("/")) {
-                imports.put(name, url(path.substring(1)));
+                imports.put(name, hashedUrl(path.substring(1)));
             }
         });
         return new Html(
@@ -288,11 +296,7 @@ public final class Assets {
 
     /// @param path the part after the hash in URLs from [#url(String)] and [#importMap()]
     public Optional<Asset> find(String path) {
-        boolean module = path.endsWith(".js")
-                && !path.contains("..")
-                && modules.values().stream()
-                        .anyMatch(folder -> folder.endsWith("/") && ("/" + path).startsWith(folder));
-        boolean inJar = module || KATEX_FILE.matcher(path).matches();
+        boolean inJar = isInJar(path);
         if (!inJar && !FILES.contains(path)) {
             return Optional.empty();
         }
@@ -302,5 +306,13 @@ public final class Assets {
         }
         String type = TYPES.get(path.substring(path.lastIndexOf('.') + 1));
         return Optional.of(new Asset(resource, type == null ? "text/plain" : type));
+    }
+
+    private boolean isInJar(String path) {
+        boolean module = path.endsWith(".js")
+                && !path.contains("..")
+                && modules.values().stream()
+                        .anyMatch(folder -> folder.endsWith("/") && ("/" + path).startsWith(folder));
+        return module || KATEX_FILE.matcher(path).matches();
     }
 }

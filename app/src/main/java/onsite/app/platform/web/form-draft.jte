@@ -15,5 +15,5 @@
   </div>
   <p class="notice" id="${form}-elsewhere" role="status" hidden>This ${noun} was saved or discarded in another tab or browser.</p>
   @template.platform.web.draft(draft = draft.draft(), of = form, noun = noun)
-  <script type="module" src="${chrome.assets().url("form-draft.js")}"></script>
+  <script type="module" src="${chrome.assets().url("drafts/form-draft.js")}"></script>
 </div>

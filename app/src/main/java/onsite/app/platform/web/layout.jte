@@ -21,7 +21,9 @@
 <link rel="stylesheet" href="${url}">
 @endfor
 <script src="${chrome.assets().url("early.js")}"></script>
-@if(bench || "submission.js".equals(script) || "session.js".equals(script) || "shared-round.js".equals(script) || "system.js".equals(script) || "lesson.js".equals(script) || "reviewing.js".equals(script) || "assisted.js".equals(script))
+@if(bench || "submission.js".equals(script) || "session.js".equals(script)
+    || "shared-round.js".equals(script) || "system.js".equals(script) || "study/lesson.js".equals(script)
+    || "reviewing.js".equals(script) || "assisted.js".equals(script))
 <script type="importmap" nonce="${chrome.nonce()}">${chrome.assets().importMap()}</script>
 @for(String url : chrome.assets().moduleUrls())
 <link rel="modulepreload" href="${url}">
@@ -57,7 +59,8 @@ ${top}
     <button type="button" class="plain square for-light" data-do="theme" aria-label="Switch to the dark theme" title="Dark theme">${Icons.of("moon")}</button>
     <button type="button" class="plain square for-dark" data-do="theme" aria-label="Switch to the light theme" title="Light theme">${Icons.of("sun")}</button>
     !{String settings = chrome.visitor().inGroup() ? "Your account" : "Setup";}
-    <a class="button plain square" href="${chrome.visitor().inGroup() ? "/account" : "/setup"}" aria-current="${Section.SETUP.current(chrome.section())}" aria-label="${settings}" title="${settings}">${Icons.of("settings")}</a>
+    <a class="button plain square" href="${chrome.visitor().inGroup() ? "/account" : "/setup"}" aria-current="${Section.SETUP.current(chrome.section())}"
+      aria-label="${settings}" title="${settings}">${Icons.of("settings")}</a>
   </div>
 </header>
 @endif
@@ -84,7 +87,7 @@ ${content}
     <div id="tutor-panel"></div>
   </details>
 </div>
-<script type="module" src="${chrome.assets().url("tutor.js")}"></script>
+<script type="module" src="${chrome.assets().url("tutor/tutor.js")}"></script>
 @endif
 @if(chrome.note().isPresent() && !bench && top == null)
 <div class="page narrow">@template.platform.web.note(chrome = chrome, note = chrome.note().get())</div>

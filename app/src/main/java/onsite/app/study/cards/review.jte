@@ -21,7 +21,7 @@
   @if(card.hasFormulas())
   <link rel="stylesheet" href="${chrome.assets().url(onsite.app.platform.web.Assets.KATEX + "katex.min.css")}">
   <script defer src="${chrome.assets().url(onsite.app.platform.web.Assets.KATEX + "katex.min.js")}"></script>
-  <script type="module" src="${chrome.assets().url("formulas.js")}"></script>
+  <script type="module" src="${chrome.assets().url("study/formulas.js")}"></script>
   @endif
   <article class="card-face" aria-label="Card">
     !{String asked = card.code().isPresent() ? "question question-code" : "question";}
@@ -45,7 +45,9 @@
     !{var answer = card.answer().get();}
     <hr>
     @if(answer.right().isPresent())
-    <h2 id="right" tabindex="-1" autofocus aria-describedby="compared answer">@if(answer.right().get())<span class="v-ac state">${Icons.of("circle-check")}Right</span>@else<span class="v-wa state">${Icons.of("circle-x")}Not quite</span>@endif</h2>
+    <h2 id="right" tabindex="-1" autofocus aria-describedby="compared answer">
+      @if(answer.right().get())<span class="v-ac state">${Icons.of("circle-check")}Right</span>@else<span class="v-wa state">${Icons.of("circle-x")}Not quite</span>@endif
+    </h2>
     <div class="sides" id="compared">
       <figure><figcaption class="hint-line">You wrote</figcaption><pre tabindex="0">${answer.typed().orElse("")}</pre></figure>
       <figure><figcaption class="hint-line">It prints</figcaption><pre tabindex="0">${answer.prints().orElse("")}</pre></figure>

@@ -4,7 +4,7 @@
 @param PageLayout chrome
 @param LessonView view
 !{var lesson = view.lesson();}
-@template.platform.web.layout(chrome = chrome, script = "lesson.js", content = @`
+@template.platform.web.layout(chrome = chrome, script = "study/lesson.js", content = @`
 <div class="page narrow lesson-page" data-reloads="${view.ran().isPresent() || !view.answers().isEmpty() ? lesson.address() : null}">
   <header>
     <p class="trail"><a href="/lessons">Lessons</a></p>

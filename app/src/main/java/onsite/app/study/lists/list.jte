@@ -21,8 +21,10 @@
     <div id="results">
       <p class="list-links">
         @if(!view.chapters().items().isEmpty())<span id="count" class="muted">${view.count()}</span>@endif
-        @if(view.filtered())<a href="/problems">Clear filters</a>@else@for(var link : view.area().listing().links())<a class="${problems == null ? "button" : null}" href="${link.address()}">${link.name()}</a>@endfor@endif
-        @if(problems != null && !problems.rows().isEmpty())<a id="random" href="${problems.query().randomAddress()}" title="Opens one of these problems, preferably one you haven't solved (R)">Random problem</a>@endif
+        @if(view.filtered())<a href="/problems">Clear filters</a>@else@for(var link : view.area().listing().links())<a class="${problems == null ? "button" : null}"
+          href="${link.address()}">${link.name()}</a>@endfor@endif
+        @if(problems != null && !problems.rows().isEmpty())<a id="random" href="${problems.query().randomAddress()}"
+          title="Opens one of these problems, preferably one you haven't solved (R)">Random problem</a>@endif
       </p>
       @if(problems != null && !problems.advice().isEmpty())<p class="lead">${problems.advice()}</p>@endif
       @if(view.filtered() && view.chapters().items().isEmpty())

@@ -5,7 +5,7 @@
 @import onsite.exercise.text.HumanFormat
 @param onsite.app.platform.web.PageLayout chrome
 @param onsite.app.study.lists.PersonalListPages.Overview view
-@template.platform.web.layout(chrome = chrome, script = "own-list.js", content = @`
+@template.platform.web.layout(chrome = chrome, script = "study/own-list.js", content = @`
 <div class="page sections">
   <header>
     <p class="trail"><a href="/problems">Coding</a></p>

@@ -9,7 +9,8 @@
       <fieldset class="row">
         <legend class="unseen">Minutes you have</legend>
         <span aria-hidden="true">I have</span>
-        <span class="languages">@for(int minutes : RankedRecommendations.MINUTES)<label><input type="radio" name="minutes" value="${minutes}" checked="${minutes == view.minutes()}"><span>${minutes}</span></label>@endfor</span>
+        <span class="languages">@for(int minutes : RankedRecommendations.MINUTES)<label><input type="radio" name="minutes" value="${minutes}"
+          checked="${minutes == view.minutes()}"><span>${minutes}</span></label>@endfor</span>
         <span aria-hidden="true">min</span>
         <noscript><button>Show</button></noscript>
       </fieldset>
@@ -24,7 +25,8 @@
   </div>
   <ul class="tiles" aria-label="Kinds of exercises">
     @for(var tile : view.tiles())
-    <li><a href="${tile.address()}">@template.platform.web.sketch(sketch = tile.sketch())<b>${tile.name()} <small>${tile.tally()}<span class="unseen"> ${tile.unit()}</span></small></b><span>${tile.summary()}</span></a></li>
+    <li><a href="${tile.address()}">@template.platform.web.sketch(
+        sketch = tile.sketch())<b>${tile.name()} <small>${tile.tally()}<span class="unseen"> ${tile.unit()}</span></small></b><span>${tile.summary()}</span></a></li>
     @endfor
   </ul>
   <p class="tomorrow">${onsite.app.platform.web.Icons.of("book-open")}<span>New to a topic? <a href="/lessons">Start with a ten-minute lesson</a></span></p>

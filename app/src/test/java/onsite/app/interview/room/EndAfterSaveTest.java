@@ -18,7 +18,7 @@ class EndAfterSaveTest {
     /// Prints what reaches the server. `duringSave` returns the status of a save.
     private static final String PAGE = """
             import { makeDrafts } from "./drafts.js";
-            import { saveBeforeLeaving } from "./leaving.js";
+            import { saveBeforeLeaving } from "./room/leaving.js";
             const listeners = {};
             globalThis.addEventListener = () => {};
             globalThis.document = {
@@ -47,7 +47,8 @@ class EndAfterSaveTest {
             """;
 
     private static List<String> run(Path folder, String steps) throws IOException {
-        for (String script : List.of("drafts.js", "leaving.js")) {
+        Files.createDirectories(folder.resolve("room"));
+        for (String script : List.of("drafts.js", "room/leaving.js")) {
             Files.copy(SCRIPTS.resolve(script), folder.resolve(script));
         }
         Files.writeString(folder.resolve("package.json"), "{\"type\": \"module\"}");

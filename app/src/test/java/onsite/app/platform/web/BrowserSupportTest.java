@@ -19,8 +19,8 @@ class BrowserSupportTest {
     private static List<String> uses(String regex) throws IOException {
         Pattern pattern = Pattern.compile(regex);
         List<String> uses = new ArrayList<>();
-        try (Stream<Path> files = Files.list(STATIC)) {
-            for (Path file : files.toList()) {
+        try (Stream<Path> files = Files.walk(STATIC)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
                 pattern.matcher(Files.readString(file).replaceAll("(?m)^ *//.*", ""))
                         .results()
                         .forEach(match -> uses.add(file.getFileName() + ": " + match.group()));
