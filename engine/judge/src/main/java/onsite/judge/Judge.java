@@ -26,7 +26,6 @@ import onsite.judge.explain.MemoryMeter;
 import onsite.judge.explain.ReducedSizeInputs;
 import onsite.judge.explain.TimeComplexityMeter;
 import onsite.judge.explain.TimedOutComplexityMeter;
-import onsite.judge.mistakes.MistakeMatcher;
 import onsite.judge.tests.BrokenPackageException;
 import onsite.judge.tests.CpuLimitCalibrator;
 import onsite.judge.tests.TestCaseCache;
@@ -272,8 +271,8 @@ public final class Judge implements AutoCloseable {
             LanguageSupport java,
             FunctionSubmissionRunner runner) {}
 
-    public MistakeMatcher mistakes() {
-        return new MistakeMatcher(programRunner, this);
+    MistakeMatcher mistakes() {
+        return new MistakeMatcher(programRunner, components.tests(), components.checker(), runner);
     }
 
     public Components components() {

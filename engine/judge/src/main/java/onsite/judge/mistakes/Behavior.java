@@ -5,24 +5,24 @@ import java.util.List;
 /// A program's results on a problem's small tests.
 ///
 /// @param results for each test: [#RIGHT], [#CRASHED], [#UNFINISHED], or a hash of the wrong answer
-record Behavior(List<String> results) {
-    static final String RIGHT = "right";
-    static final String CRASHED = "crashed";
-    static final String UNFINISHED = "unfinished";
+public record Behavior(List<String> results) {
+    public static final String RIGHT = "right";
+    public static final String CRASHED = "crashed";
+    public static final String UNFINISHED = "unfinished";
 
-    Behavior {
+    public Behavior {
         results = List.copyOf(results);
     }
 
     /// Whether it has a wrong answer or a crash. Nothing else can match.
-    boolean fails() {
+    public boolean fails() {
         return results.stream().anyMatch(result -> !result.equals(RIGHT) && !result.equals(UNFINISHED));
     }
 
     /// Whether both programs give the same answers, of which at least one is wrong. Either may fail to answer a tenth
     /// of the tests, because a second slip, or another language, often crashes on an edge case. Programs that only
     /// crash have to do so on exactly the same tests.
-    boolean matches(Behavior known) {
+    public boolean matches(Behavior known) {
         // Any typo makes a program crash on nearly everything.
         if (10 * results.stream().filter(Behavior::isAnswer).count() < results.size()) {
             return false;

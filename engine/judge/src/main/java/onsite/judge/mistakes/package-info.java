@@ -1,8 +1,8 @@
 /// Names a candidate's mistake without reading the code, so it works in every language.
 ///
-/// In: a problem and a submission. Out: the [KnownMistake]s that it behaves like, usually none. [MistakeMatcher] runs
-/// the submission and the problem's wrong submissions on the same small tests, and [Behavior] decides whether they
-/// match. It never changes a verdict.
+/// In: a problem, and what a submission does on its small tests. Out: the problem's [KnownMistake]s, and whether one
+/// [Behavior] matches another. `onsite.judge.MistakeMatcher` runs the code, and compares a submission with each known
+/// mistake. A match never changes a verdict.
 @NullMarked
 package onsite.judge.mistakes;
 

@@ -1,4 +1,4 @@
-package onsite.judge.mistakes;
+package onsite.judge;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -13,28 +13,31 @@ import onsite.exercise.AnswerCheckerType;
 import onsite.exercise.JudgingListener;
 import onsite.exercise.Problem;
 import onsite.exercise.Submission;
-import onsite.judge.FormerName;
-import onsite.judge.Judge;
-import onsite.judge.ReferenceSolutionRunner;
+import onsite.judge.check.AnswerChecker;
+import onsite.judge.mistakes.Behavior;
+import onsite.judge.mistakes.KnownMistake;
 import onsite.judge.tests.BrokenPackageException;
 import onsite.judge.tests.SmallTestRunner;
 import onsite.judge.tests.TestCase;
+import onsite.judge.tests.TestCaseCache;
 import onsite.judge.tests.TestSuiteProcess;
 import onsite.runner.ProgramRunner;
 import onsite.runner.language.Compilation;
 import onsite.runner.language.Program;
+import onsite.runner.run.FunctionSubmissionRunner;
 import onsite.runner.run.RunLog;
 
 /// Finds the wrong submissions that a candidate's code behaves like. Their results are cached with the tests.
 /// Thread-safe.
-public record MistakeMatcher(ProgramRunner programRunner, Judge judge) {
+record MistakeMatcher(
+        ProgramRunner programRunner, TestCaseCache testCache, AnswerChecker checker, FunctionSubmissionRunner runner) {
     private static final int CHARACTERS_MAX = 1_000;
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /// Waits for a free slot. Leaves out the wrong submissions whose language isn't installed.
     ///
     /// @return several if the tests can't tell them apart
-    public List<KnownMistake> match(Problem problem, Submission code)
+    List<KnownMistake> match(Problem problem, Submission code)
             throws IOException, InterruptedException, BrokenPackageException {
         try (var _ = programRunner.acquire(JudgingListener.NONE)) {
             List<TestCase> tests = smallTests(problem);
@@ -45,7 +48,7 @@ public record MistakeMatcher(ProgramRunner programRunner, Judge judge) {
             var matches = new ArrayList<KnownMistake>();
             for (KnownMistake mistake : KnownMistake.of(problem)) {
                 boolean canRun =
-                        judge.toolchain(mistake.submission().language()).isPresent();
+                        programRunner.toolchain(mistake.submission().language()).isPresent();
                 if (canRun && candidate.matches(cached(problem, mistake, tests))) {
                     matches.add(mistake);
                 }
@@ -55,8 +58,9 @@ public record MistakeMatcher(ProgramRunner programRunner, Judge judge) {
     }
 
     /// Shortest first, so that slow code finishes as many as it can.
-    List<TestCase> smallTests(Problem problem) throws IOException, InterruptedException, BrokenPackageException {
-        return judge.components().tests().of(problem).stream()
+    private List<TestCase> smallTests(Problem problem)
+            throws IOException, InterruptedException, BrokenPackageException {
+        return testCache.of(problem).stream()
                 .filter(test -> test.countsForVerdict() && !test.isSized() && test.kind() != TestCase.Kind.EXTREME)
                 .filter(test -> test.input().length() + test.expected().length() <= CHARACTERS_MAX)
                 .sorted(Comparator.comparingInt(test -> test.input().length()))
@@ -67,7 +71,7 @@ public record MistakeMatcher(ProgramRunner programRunner, Judge judge) {
             throws IOException, InterruptedException, BrokenPackageException {
         Submission code = ReferenceSolutionRunner.read(problem, mistake.submission());
         String key = "results on " + tests.size() + " tests of " + code.files();
-        List<TestCase> answered = judge.components().tests().stored(problem, key, () -> {
+        List<TestCase> answered = testCache.stored(problem, key, () -> {
             List<String> results = observe(problem, code, tests).results();
             return IntStream.range(0, tests.size())
                     .mapToObj(i -> tests.get(i).withExpected(results.get(i)))
@@ -76,7 +80,7 @@ public record MistakeMatcher(ProgramRunner programRunner, Judge judge) {
         return new Behavior(answered.stream().map(TestCase::expected).toList());
     }
 
-    Behavior observe(Problem problem, Submission code, List<TestCase> tests)
+    private Behavior observe(Problem problem, Submission code, List<TestCase> tests)
             throws IOException, InterruptedException, BrokenPackageException {
         Problem task = FormerName.taskFor(problem, code);
         Compilation<Program> compilation = programRunner
@@ -87,7 +91,7 @@ public record MistakeMatcher(ProgramRunner programRunner, Judge judge) {
         }
         List<Optional<RunLog.Outcome>> outcomes;
         try (program) {
-            outcomes = new SmallTestRunner(judge.components().runner()).run(task, program, tests);
+            outcomes = new SmallTestRunner(runner).run(task, program, tests);
         }
         return new Behavior(results(task, tests, outcomes));
     }
@@ -111,8 +115,7 @@ public record MistakeMatcher(ProgramRunner programRunner, Judge judge) {
                 results.add(Behavior.CRASHED);
             }
         }
-        for (int wrong : judge.components().checker().wrongAmong(problem, differing).stream()
-                .toArray()) {
+        for (int wrong : checker.wrongAmong(problem, differing).stream().toArray()) {
             results.set(positions.get(wrong), hash(problem, differing.get(wrong).actual()));
         }
         return results;
