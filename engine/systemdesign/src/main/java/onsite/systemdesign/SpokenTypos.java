@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import onsite.exercise.text.EditDistance;
 
 /// Corrects misspellings of the words that change a number, such as `milion`.
 final class SpokenTypos {
@@ -41,10 +42,10 @@ final class SpokenTypos {
         }
         return Optional.ofNullable(COMMON.get(word))
                 .or(() -> withPlurals(SHORT_WORDS)
-                        .filter(each -> swapsLetters(word, each))
+                        .filter(each -> EditDistance.isOneSwap(word, each))
                         .findFirst())
                 .or(() -> withPlurals(LONG_WORDS)
-                        .filter(each -> swapsLetters(word, each) || differsByOneLetter(word, each))
+                        .filter(each -> isTypoOfLongWord(word, each))
                         .findFirst());
     }
 
@@ -52,26 +53,10 @@ final class SpokenTypos {
         return words.stream().flatMap(word -> Stream.of(word, word + "s"));
     }
 
-    private static boolean swapsLetters(String typed, String word) {
-        int at = commonPrefixLength(typed, word);
-        return typed.length() == word.length()
-                && at + 1 < word.length()
-                && typed.endsWith("" + word.charAt(at + 1) + word.charAt(at) + word.substring(at + 2));
-    }
-
-    private static boolean differsByOneLetter(String typed, String word) {
-        int at = commonPrefixLength(typed, word);
-        int rest = Math.max(typed.length(), word.length()) - at - 1;
-        return at > 0
-                && Math.abs(typed.length() - word.length()) <= 1
-                && typed.regionMatches(typed.length() - rest, word, word.length() - rest, rest);
-    }
-
-    private static int commonPrefixLength(String a, String b) {
-        int length = 0;
-        while (length < Math.min(a.length(), b.length()) && a.charAt(length) == b.charAt(length)) {
-            length++;
-        }
-        return length;
+    /// Only a swap may change the first letter: `zillion` isn't a typo of `million`.
+    private static boolean isTypoOfLongWord(String typed, String word) {
+        return typed.charAt(0) == word.charAt(0)
+                ? EditDistance.isWithinOneTypo(typed, word)
+                : EditDistance.isOneSwap(typed, word);
     }
 }

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import onsite.exercise.Problem;
+import onsite.exercise.text.EditDistance;
 
 /// Ranks problems by the words that their names share with a title. The result is only ever a suggestion.
 final class NearestTitles {
@@ -103,25 +104,11 @@ final class NearestTitles {
     /// Whether they're equal, one begins the other, or they differ by one typo.
     private static boolean areAlike(String one, String other) {
         int shorter = Math.min(one.length(), other.length());
-        int start = 0;
-        while (start < shorter && one.charAt(start) == other.charAt(start)) {
-            start++;
-        }
-        if (start == shorter) {
+        if (one.startsWith(other) || other.startsWith(one)) {
             return shorter >= PREFIX_MIN || one.length() == other.length();
         }
-        if (shorter < LETTERS_FOR_TYPO || start == 0) {
-            return false;
-        }
-        int end = 0;
-        while (start + end < shorter && one.charAt(one.length() - 1 - end) == other.charAt(other.length() - 1 - end)) {
-            end++;
-        }
-        int differing = Math.max(one.length(), other.length()) - start - end;
-        boolean isSwap = differing == 2
-                && one.length() == other.length()
-                && one.charAt(start) == other.charAt(start + 1)
-                && one.charAt(start + 1) == other.charAt(start);
-        return differing <= 1 || isSwap;
+        return shorter >= LETTERS_FOR_TYPO
+                && one.charAt(0) == other.charAt(0)
+                && EditDistance.isWithinOneTypo(one, other);
     }
 }

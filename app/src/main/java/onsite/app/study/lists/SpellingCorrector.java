@@ -11,6 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import onsite.exercise.text.EditDistance;
 
 /// Suggests spelling corrections, using the exercises' text as its dictionary.
 final class SpellingCorrector {
@@ -94,29 +95,7 @@ final class SpellingCorrector {
         return counts.keySet().stream()
                 .filter(known -> known.length() >= LETTERS_MIN && !known.equals(word))
                 .filter(known -> Math.abs(known.length() - word.length()) <= slipsMax)
-                .filter(known -> editDistance(word, known) <= slipsMax)
+                .filter(known -> EditDistance.withSwaps(word, known) <= slipsMax)
                 .toList();
-    }
-
-    /// The edit distance, in which swapping two adjacent letters counts as one edit.
-    private static int editDistance(String from, String to) {
-        int[][] slips = new int[from.length() + 1][to.length() + 1];
-        for (int i = 0; i <= from.length(); i++) {
-            for (int j = 0; j <= to.length(); j++) {
-                if (i == 0 || j == 0) {
-                    slips[i][j] = i + j;
-                    continue;
-                }
-                int replaced = slips[i - 1][j - 1] + (from.charAt(i - 1) == to.charAt(j - 1) ? 0 : 1);
-                slips[i][j] = Math.min(replaced, 1 + Math.min(slips[i - 1][j], slips[i][j - 1]));
-                if (i > 1
-                        && j > 1
-                        && from.charAt(i - 1) == to.charAt(j - 2)
-                        && from.charAt(i - 2) == to.charAt(j - 1)) {
-                    slips[i][j] = Math.min(slips[i][j], slips[i - 2][j - 2] + 1);
-                }
-            }
-        }
-        return slips[from.length()][to.length()];
     }
 }

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import onsite.exercise.text.EditDistance;
 import onsite.exercise.text.HumanFormat;
 
 /// Builds parts of error messages: quoted values, lists, and "did you mean" suggestions.
@@ -61,8 +62,8 @@ public final class ErrorText {
         int bearable = Math.max(1, word.length() / 3);
         String plain = plain(word);
         return options.stream()
-                .min(Comparator.comparingInt(option -> distance(plain, plain(option))))
-                .filter(option -> distance(plain, plain(option)) <= bearable);
+                .min(Comparator.comparingInt(option -> EditDistance.levenshtein(plain, plain(option))))
+                .filter(option -> EditDistance.levenshtein(plain, plain(option)) <= bearable);
     }
 
     /// A message suffix such as `; did you mean x?`, or an empty string.
@@ -75,28 +76,10 @@ public final class ErrorText {
     /// Whether `word` is a typo of `meant`: at most one edit per four characters. Stricter than [#nearest], for
     /// callers that act on the match instead of suggesting it.
     public static boolean isTypoOf(String word, String meant) {
-        return distance(word, meant) <= Math.max(1, meant.length() / LETTERS_FOR_A_SLIP);
+        return EditDistance.levenshtein(word, meant) <= Math.max(1, meant.length() / LETTERS_FOR_A_SLIP);
     }
 
     private static String plain(String word) {
         return word.toLowerCase(Locale.ROOT).replace("_", "").replace("-", "").replace(" ", "");
-    }
-
-    /// The Levenshtein distance, computed with a single row.
-    private static int distance(String from, String to) {
-        int[] row = new int[to.length() + 1];
-        for (int j = 0; j <= to.length(); j++) {
-            row[j] = j;
-        }
-        for (int i = 1; i <= from.length(); i++) {
-            int diagonal = row[0];
-            row[0] = i;
-            for (int j = 1; j <= to.length(); j++) {
-                int replaced = diagonal + (from.charAt(i - 1) == to.charAt(j - 1) ? 0 : 1);
-                diagonal = row[j];
-                row[j] = Math.min(replaced, 1 + Math.min(row[j], row[j - 1]));
-            }
-        }
-        return row[to.length()];
     }
 }

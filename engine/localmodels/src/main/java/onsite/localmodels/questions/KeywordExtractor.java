@@ -11,6 +11,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import onsite.exercise.text.EditDistance;
 
 /// Reduces a text to normalized keywords: "How big can it get?" and "max size" both give `#size`.
 ///
@@ -91,28 +92,9 @@ final class KeywordExtractor {
             return word;
         }
         return known.stream()
-                .filter(other -> other.length() >= CORRECTABLE && oneEditApart(word, other))
+                .filter(other -> other.length() >= CORRECTABLE && EditDistance.isWithinOneTypo(word, other))
                 .min(Comparator.naturalOrder())
                 .orElse(word);
-    }
-
-    private static boolean oneEditApart(String a, String b) {
-        int same = 0;
-        while (same < Math.min(a.length(), b.length()) && a.charAt(same) == b.charAt(same)) {
-            same++;
-        }
-        String restA = a.substring(same);
-        String restB = b.substring(same);
-        String afterA = restA.substring(Math.min(1, restA.length()));
-        String afterB = restB.substring(Math.min(1, restB.length()));
-        return afterA.equals(afterB)
-                || afterA.equals(restB)
-                || restA.equals(afterB)
-                || swapped(restA).equals(restB);
-    }
-
-    private static String swapped(String text) {
-        return text.length() < 2 ? text : "" + text.charAt(1) + text.charAt(0) + text.substring(2);
     }
 
     private static Map<List<String>, Set<String>> groups() {

@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import onsite.exercise.text.EditDistance;
 
 /// Fixes the spelling of technical terms, without adding one that nobody said. The prompt is the same for
 /// every exercise, and a term from it only replaces words that sound like it in the unprompted transcript.
@@ -119,19 +119,8 @@ final class InterviewTerms {
                 : plain;
     }
 
-    /// Compares by Levenshtein distance.
     private static boolean isSimilar(String first, String second) {
-        int[] previous = IntStream.rangeClosed(0, second.length()).toArray();
-        for (int i = 1; i <= first.length(); i++) {
-            int[] row = new int[previous.length];
-            row[0] = i;
-            for (int j = 1; j < row.length; j++) {
-                int substitution = previous[j - 1] + (first.charAt(i - 1) == second.charAt(j - 1) ? 0 : 1);
-                row[j] = Math.min(substitution, Math.min(previous[j], row[j - 1]) + 1);
-            }
-            previous = row;
-        }
-        return previous[second.length()] <= DIFFERENCE_MAX * Math.max(first.length(), second.length());
+        return EditDistance.levenshtein(first, second) <= DIFFERENCE_MAX * Math.max(first.length(), second.length());
     }
 
     /// A rough phonetic spelling, in which "deck" and "deque" are the same.
