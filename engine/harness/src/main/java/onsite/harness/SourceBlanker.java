@@ -1,31 +1,77 @@
 package onsite.harness;
 
+import java.util.List;
+
 /// Blanks out the comments and literals in source code, so that a regex search finds only real declarations, not those
 /// in a template's comment.
 ///
-/// Preserves character offsets and line numbers. An unterminated literal or comment ends where the compiler would end
-/// it: at the end of the line, or of the file.
+/// Preserves character offsets and line numbers. An unterminated comment or literal ends with its line if it can't span
+/// lines, and otherwise with the file.
 public final class SourceBlanker {
-    private final String source;
-    private final String severalLines;
-    private final boolean escapes;
+    /// One kind of comment or literal.
+    ///
+    /// @param escapes whether a backslash escapes the next character
+    private record Delimiters(String open, String close, boolean escapes, boolean spansLines) {
+        static Delimiters lineComment(String open) {
+            return new Delimiters(open, "\n", false, false);
+        }
 
-    /// @param severalLines the delimiter of multiline literals
-    /// @param escapes whether backslash escapes apply in them
-    private SourceBlanker(String source, String severalLines, boolean escapes) {
+        static Delimiters singleLine(String quote) {
+            return new Delimiters(quote, quote, true, false);
+        }
+
+        static Delimiters multiline(String quote) {
+            return new Delimiters(quote, quote, true, true);
+        }
+
+        static Delimiters raw(String open, String close) {
+            return new Delimiters(open, close, false, true);
+        }
+    }
+
+    private static final List<Delimiters> JAVA = List.of(
+            Delimiters.lineComment("//"),
+            Delimiters.raw("/*", "*/"),
+            Delimiters.multiline("\"\"\""),
+            Delimiters.singleLine("\""),
+            Delimiters.singleLine("'"));
+    private static final List<Delimiters> GO = List.of(
+            Delimiters.lineComment("//"),
+            Delimiters.raw("/*", "*/"),
+            Delimiters.raw("`", "`"),
+            Delimiters.singleLine("\""),
+            Delimiters.singleLine("'"));
+
+    /// Any string can span lines: after a backslash, or inside an f-string's braces.
+    private static final List<Delimiters> PYTHON = List.of(
+            Delimiters.lineComment("#"),
+            Delimiters.multiline("\"\"\""),
+            Delimiters.multiline("'''"),
+            Delimiters.multiline("\""),
+            Delimiters.multiline("'"));
+
+    private final String source;
+    private final List<Delimiters> syntax;
+
+    /// @param syntax the first one that matches applies
+    private SourceBlanker(String source, List<Delimiters> syntax) {
         this.source = source;
-        this.severalLines = severalLines;
-        this.escapes = escapes;
+        this.syntax = syntax;
     }
 
     /// Blanks Java source, including text blocks.
     public static String java(String source) {
-        return new SourceBlanker(source, "\"\"\"", true).blanked();
+        return new SourceBlanker(source, JAVA).blanked();
     }
 
     /// Blanks Go source, including raw strings.
     public static String go(String source) {
-        return new SourceBlanker(source, "`", false).blanked();
+        return new SourceBlanker(source, GO).blanked();
+    }
+
+    /// Blanks Python source, including docstrings.
+    public static String python(String source) {
+        return new SourceBlanker(source, PYTHON).blanked();
     }
 
     private String blanked() {
@@ -47,50 +93,27 @@ public final class SourceBlanker {
     ///
     /// @return `at` if none does
     private int endOfAside(int at) {
-        if (source.startsWith("//", at)) {
-            return endOfLine(at);
-        }
-        if (source.startsWith("/*", at)) {
-            int close = source.indexOf("*/", at + 2);
-            return close < 0 ? source.length() : close + 2;
-        }
-        if (source.startsWith(severalLines, at)) {
-            return endOfSeveralLines(at + severalLines.length());
-        }
-        char first = source.charAt(at);
-        return first == '"' || first == '\'' ? endOfLiteral(first, at + 1) : at;
-    }
-
-    private int endOfLine(int from) {
-        int at = from;
-        while (at < source.length() && !isLineEnd(at)) {
-            at++;
+        for (Delimiters kind : syntax) {
+            if (source.startsWith(kind.open(), at)) {
+                return endOf(kind, at + kind.open().length());
+            }
         }
         return at;
     }
 
-    private int endOfSeveralLines(int from) {
-        for (int at = from; at < source.length(); at++) {
-            if (source.startsWith(severalLines, at)) {
-                return at + severalLines.length();
+    private int endOf(Delimiters kind, int from) {
+        int at = from;
+        while (at < source.length() && (kind.spansLines() || !isLineEnd(at))) {
+            if (source.startsWith(kind.close(), at)) {
+                return at + kind.close().length();
             }
-            at += escapes && source.charAt(at) == '\\' ? 1 : 0;
+            at += kind.escapes() && isEscape(at) ? 2 : 1;
         }
-        return source.length();
+        return at;
     }
 
-    private int endOfLiteral(char close, int from) {
-        for (int at = from; at < source.length(); at++) {
-            if (isLineEnd(at)) {
-                return at;
-            }
-            if (source.charAt(at) == close) {
-                return at + 1;
-            }
-            boolean escape = source.charAt(at) == '\\';
-            at += escape && at + 1 < source.length() && !isLineEnd(at + 1) ? 1 : 0;
-        }
-        return source.length();
+    private boolean isEscape(int at) {
+        return source.charAt(at) == '\\' && at + 1 < source.length() && !isLineEnd(at + 1);
     }
 
     private boolean isLineEnd(int at) {

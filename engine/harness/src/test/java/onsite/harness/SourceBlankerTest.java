@@ -8,6 +8,14 @@ import org.junit.jupiter.api.Test;
 class SourceBlankerTest {
 
     @Test
+    void pythonHasItsOwnCommentsAndStrings() {
+        assertBlank("x = 1  # class Old", "Old", SourceBlanker::python);
+        assertBlank("s = \"\"\"\n\\\"\"\" class Old\n\"\"\"", "Old", SourceBlanker::python);
+        assertBlank("s = 'continued \\\nclass Old'", "Old", SourceBlanker::python);
+        assertKept("s = '#'; x = 7 // Kept", SourceBlanker::python);
+    }
+
+    @Test
     void commentsOfBothKindsAreBlank() {
         assertBlank("int a; // class Old\nint b;", "class Old", SourceBlanker::java);
         assertBlank("/** class Old */ class New", "class Old", SourceBlanker::java);

@@ -3,6 +3,7 @@ package onsite.labs.program;
 import java.util.Locale;
 import java.util.Optional;
 import onsite.exercise.Language;
+import onsite.harness.SourceBlanker;
 
 /// The source of a class written for a lab.
 ///
@@ -27,7 +28,11 @@ public record LabSource(Language language, String type, String text, Optional<St
 
     /// The text with spaces in place of comments and strings.
     String bare() {
-        return CommentBlanker.blanked(text, language);
+        return switch (language) {
+            case PYTHON -> SourceBlanker.python(text);
+            case GO -> SourceBlanker.go(text);
+            default -> SourceBlanker.java(text);
+        };
     }
 
     /// Returns the 1-based line number of an offset.

@@ -40,7 +40,7 @@ class NondeterminismCheckTest {
         for (int i = 0; i < 3_000; i++) {
             var text = new StringBuilder();
             random.ints(random.nextInt(30), 0, letters.length()).forEach(at -> text.append(letters.charAt(at)));
-            String bare = CommentBlanker.blanked(text.toString(), i % 2 == 0 ? Language.PYTHON : Language.GO);
+            String bare = new LabSource(i % 2 == 0 ? Language.PYTHON : Language.GO, "Lab", text.toString()).bare();
 
             assertThat(bare).hasSameSizeAs(text).doesNotContain("\"", "'");
             for (int at = 0; at < bare.length(); at++) {
