@@ -2,7 +2,6 @@ package onsite.simulation.run;
 
 import java.util.random.RandomGenerator;
 import onsite.simulation.design.Distribution;
-import onsite.simulation.theory.QueueingFormulas;
 
 /// Accounts for the traffic outside a slice, at one [ServerPool].
 ///
@@ -11,84 +10,50 @@ import onsite.simulation.theory.QueueingFormulas;
 /// gives for the whole. Only a saturated pool shrinks to its share, because a backlog grows and drains at the same pace
 /// at any size.
 ///
-/// The offered load predicts saturation. Retries, fallbacks and blocked servers aren't part of that, so a CUSUM test
-/// (Page, 1954) also watches for more work than the slice's share of the servers can do.
+/// The offered load predicts saturation. Retries, fallbacks and blocked servers aren't part of that, so [ExcessWork]
+/// also watches for more work than the slice's share of the servers can do.
 final class SlicedCapacity {
-    /// How many requests' worth of extra work is put down to chance.
-    private static final double CHANCE = 50;
-
-    /// Nobody waits if there are this many standard deviations of idle servers.
-    private static final double AMPLE = 6;
-
-    /// Longer queues count as unlimited.
-    private static final int QUEUE_MAX = 1_000_000;
+    /// What the offered load predicts, until the load or the pool changes.
+    ///
+    /// @param servers the slice's share of them
+    /// @param freePlaces in an overloaded queue, on average. They don't depend on its length, so a slice keeps them
+    private record Forecast(double servers, boolean isOverloaded, double freePlaces, QueueingDelay delay) {
+        static final Forecast IDLE = new Forecast(0, false, 0, QueueingDelay.NONE);
+    }
 
     private final double share;
-    private final int batch;
-
-    /// The slice's share of the servers.
-    private double servers;
-
-    private boolean isOverloaded;
+    private final ExcessWork excess;
+    private Forecast forecast = Forecast.IDLE;
     private boolean isSaturated;
-    private double rejectionChance;
-    private double waitChance;
-    private double meanWait;
-    private double longestWait;
-
-    /// An overloaded queue has this many free places on average, however long it is. So they aren't divided.
-    private double freePlaces;
-
-    /// Server seconds beyond the slice's share.
-    private double excess;
-
-    private double busySeconds;
-    private long visits;
 
     /// @param batch the most visits that one call causes
     SlicedCapacity(double share, int batch) {
         this.share = share;
-        this.batch = batch;
+        this.excess = new ExcessWork(batch);
     }
 
     /// All arguments describe the whole system.
     void expect(double rate, int allServers, int queue, Distribution service) {
+        forecast = predict(rate, allServers, queue, service);
+        excess.restart(service.mean());
+        if (forecast.isOverloaded()) {
+            saturate();
+        }
+    }
+
+    private Forecast predict(double rate, int allServers, int queue, Distribution service) {
         double offered = rate * service.mean();
-        servers = allServers * share;
-        isOverloaded = offered >= allServers;
-        isSaturated |= isOverloaded;
-        freePlaces = offered > allServers ? allServers / (offered - allServers) : 0;
-        excess = 0;
-        busySeconds = service.mean();
-        visits = 1;
-        rejectionChance = 0;
-        waitChance = 0;
-        if (isOverloaded || offered == 0 || offered + AMPLE * (1 + Math.sqrt(offered)) < allServers) {
-            return;
+        double servers = allServers * share;
+        if (offered >= allServers) {
+            double freePlaces = offered > allServers ? allServers / (offered - allServers) : 0;
+            return new Forecast(servers, true, freePlaces, QueueingDelay.NONE);
         }
-        waitChance = QueueingFormulas.erlangC(offered, allServers);
-        // The Allen–Cunneen approximation, which is exact for exponential service.
-        meanWait = service.mean() / (allServers - offered) * (1 + service.variation()) / 2;
-        longestWait = queue * service.mean() / allServers;
-        if (queue == 0) {
-            rejectionChance = QueueingFormulas.erlangB(offered, allServers);
-        } else if (queue <= QUEUE_MAX) {
-            rejectionChance = QueueingFormulas.limited(rate, service.mean(), allServers, queue)
-                    .rejected();
-        }
+        return new Forecast(servers, false, 0, QueueingDelay.of(rate, allServers, queue, service));
     }
 
     /// Seconds behind the traffic outside the slice; infinite if that has filled the queue.
     double sampleWait(RandomGenerator random) {
-        if (waitChance == 0) {
-            return 0;
-        }
-        double draw = random.nextDouble();
-        if (draw < rejectionChance) {
-            return Double.POSITIVE_INFINITY;
-        }
-        // The remainder of an exponential time has the truncated exponential distribution.
-        return draw < waitChance && longestWait > 0 ? meanWait * random.nextExponential() % longestWait : 0;
+        return forecast.delay().sample(random);
     }
 
     boolean isSaturated() {
@@ -101,7 +66,12 @@ final class SlicedCapacity {
 
     /// How many places of the whole system's queue the slice may use now.
     int usableQueue(int all) {
-        return isSaturated ? (int) Math.ceil(all * share + Math.min(all * share, freePlaces * (1 - share))) : all;
+        if (!isSaturated) {
+            return all;
+        }
+        double ownPlaces = all * share;
+        double freePlacesOfOthers = forecast.freePlaces() * (1 - share);
+        return (int) Math.ceil(ownPlaces + Math.min(ownPlaces, freePlacesOfOthers));
     }
 
     /// How many of the whole system's servers the slice may use now.
@@ -111,36 +81,36 @@ final class SlicedCapacity {
 
     /// Seconds for which a server works for others after a visit, which makes up for rounding the servers up.
     double lendingAfter(double heldSeconds) {
+        double servers = forecast.servers();
         return isSaturated && servers > 0 ? heldSeconds * (Math.ceil(servers) / servers - 1) : 0;
     }
 
     void started() {
-        visits++;
+        excess.countVisit();
     }
 
     void elapsed(double seconds, int busy) {
-        busySeconds += busy * seconds;
-        addExcess((busy - servers) * seconds);
+        excess.countBusy(busy * seconds);
+        addExcess((busy - forecast.servers()) * seconds);
     }
 
     void rejected() {
         if (isSaturated) {
-            addExcess(secondsPerVisit());
+            addExcess(excess.secondsPerVisit());
         }
     }
 
     /// Called when a visit ends and nobody waits.
     void caughtUp() {
-        isSaturated &= isOverloaded || excess > 0;
+        if (!forecast.isOverloaded() && !excess.remains()) {
+            isSaturated = false;
+        }
     }
 
     private void addExcess(double seconds) {
-        double limit = CHANCE * batch * secondsPerVisit();
-        isSaturated |= excess + seconds > limit;
-        excess = Math.clamp(excess + seconds, 0, limit);
-    }
-
-    private double secondsPerVisit() {
-        return busySeconds / Math.max(1, visits);
+        boolean isBeyondChance = excess.add(seconds);
+        if (isBeyondChance) {
+            saturate();
+        }
     }
 }
