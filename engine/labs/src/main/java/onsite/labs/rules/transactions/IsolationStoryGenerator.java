@@ -7,6 +7,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import onsite.labs.world.ClientRequest;
 import onsite.labs.world.Fault;
 import onsite.labs.world.StoryRandom;
@@ -44,6 +45,28 @@ final class IsolationStoryGenerator {
         KEYS
     }
 
+    /// The main part of a random story. Changing the order or a weight changes the story of a seed.
+    private enum Scenario {
+        RANDOM_TRANSACTIONS(28),
+        LONG_RUNNING_TRANSACTION(1),
+        DEPENDENCY_CYCLE(7),
+        /// Random transactions that write the same two values again and again.
+        REPEATED_VALUES(4);
+
+        private final int weight;
+
+        Scenario(int weight) {
+            this.weight = weight;
+        }
+
+        static Scenario draw(StoryRandom random) {
+            List<Scenario> weighted = Stream.of(values())
+                    .flatMap(each -> Collections.nCopies(each.weight, each).stream())
+                    .toList();
+            return random.pick(weighted);
+        }
+    }
+
     private final StoryRandom random;
     private final List<ClientRequest> requests = new ArrayList<>();
     private int at;
@@ -67,30 +90,27 @@ final class IsolationStoryGenerator {
     List<ClientRequest> any(int size) {
         // Shrinking can't shorten a dependency cycle, so the first stories have a short one.
         boolean pair = size <= 3;
-        int style = pair ? 29 : random.nextInt(40);
-        repeatsValues = style >= 36;
+        Scenario scenario = pair ? Scenario.DEPENDENCY_CYCLE : Scenario.draw(random);
+        repeatsValues = scenario == Scenario.REPEATED_VALUES;
         pauses = random.oneIn(3);
         hurries = !pair && random.oneIn(4);
-        // With several keys and equal values, other orders could explain what the checks reject.
-        List<String> keys = KEYS.subList(0, repeatsValues ? 1 : pair ? 2 : 2 + random.nextInt(3));
+        List<String> keys = KEYS.subList(0, pair ? 2 : drawKeyCount());
         if (pair ? size == 3 : random.nextInt(3) > 0) {
             play(List.of(transaction(List.of(), keys)), 1);
         }
-        if (style == 28) {
-            outlasting(keys);
-        } else if (style > 28 && style < 36) {
-            ring(keys);
-        } else {
-            var all = new ArrayList<Deque<ClientRequest>>();
-            for (int i = 0; i < 2 + size / 2; i++) {
-                all.add(mixed(keys));
-            }
-            Collections.shuffle(all, random); // so that names say nothing about the order
-            play(all, 2 + random.nextInt(3));
+        switch (scenario) {
+            case RANDOM_TRANSACTIONS, REPEATED_VALUES -> addRandomTransactions(keys, 2 + size / 2);
+            case LONG_RUNNING_TRANSACTION -> addLongRunningTransaction(keys);
+            case DEPENDENCY_CYCLE -> addDependencyCycle(keys);
         }
         at += pauses ? random.pick(List.of(0, 1_200, 6_500)) : 0;
         play(List.of(transaction(keys, List.of())), 1);
         return requests;
+    }
+
+    private int drawKeyCount() {
+        // With several keys and equal values, other orders could explain what the checks reject.
+        return repeatsValues ? 1 : 2 + random.nextInt(3);
     }
 
     /// Random transactions on these keys. Some names begin with others, such as T1 and T11.
@@ -185,8 +205,17 @@ final class IsolationStoryGenerator {
         return steps;
     }
 
-    /// Adds a dependency cycle: each transaction reads a key that the next one writes.
-    private void ring(List<String> keys) {
+    private void addRandomTransactions(List<String> keys, int count) {
+        var all = new ArrayList<Deque<ClientRequest>>();
+        for (int i = 0; i < count; i++) {
+            all.add(mixed(keys));
+        }
+        Collections.shuffle(all, random); // so that names say nothing about the order
+        play(all, 2 + random.nextInt(3));
+    }
+
+    /// Each transaction reads a key that the next one writes.
+    private void addDependencyCycle(List<String> keys) {
         var all = new ArrayList<Deque<ClientRequest>>();
         for (int i = 0; i < keys.size(); i++) {
             all.add(transaction(List.of(keys.get(i)), List.of(keys.get((i + 1) % keys.size()))));
@@ -196,8 +225,8 @@ final class IsolationStoryGenerator {
         play(all, all.size());
     }
 
-    /// Adds a long-running transaction that stays open while many others commit.
-    private void outlasting(List<String> keys) {
+    /// It stays open while many others commit.
+    private void addLongRunningTransaction(List<String> keys) {
         pauses = false;
         String first = keys.getFirst();
         Deque<ClientRequest> slow = transaction(List.of(first, first), List.of(random.pick(keys)));
