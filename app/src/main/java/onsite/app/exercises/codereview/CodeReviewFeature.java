@@ -88,7 +88,7 @@ public final class CodeReviewFeature implements Feature {
                 .menu(50, "Code review")
                 .draw(new ExerciseDraw.OfKind(exercise -> exercise.id().equals(ExerciseRegistry.SOLUTION_REVIEWS)))
                 .room(room)
-                .rule(RoundRule.REPORTED)
+                .rule(RoundRule.REPORTED_WITH_EXPLANATION)
                 .script(new CodeReviewScript())
                 .overMcp()
                 .build());

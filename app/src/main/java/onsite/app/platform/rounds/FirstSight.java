@@ -176,7 +176,7 @@ public record FirstSight(Journal journal, MockRoundHistory history, RoundResults
                         .isPresent();
         return sawAnswer
                 || tookNotes
-                || results.scorer().wasSubmitted(exercise, start)
+                || results.scorer().submissions().wasSubmitted(exercise, start)
                 || Stream.concat(journal.done().listedAt(exercise).stream(), edited)
                         .anyMatch(start::isAfter);
     }
@@ -209,7 +209,7 @@ public record FirstSight(Journal journal, MockRoundHistory history, RoundResults
 
     private boolean wasSolvedAtOnce(RoundState round, RoundExerciseState item) {
         return !results.scorer().difficulty(item).equals(Optional.of(Difficulty.EASY))
-                && new WritingTime(journal, results.scorer())
+                && new WritingTime(journal)
                         .of(round, item)
                         .filter(time -> time.compareTo(RECITED_MAX) < 0)
                         .isPresent();

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
-import onsite.app.platform.rounds.RoundScorer.Judging;
+import onsite.app.platform.rounds.RoundSubmissions.Judging;
 import onsite.app.platform.store.Journal;
 import onsite.app.platform.store.KeptRound;
 import onsite.app.platform.store.KeptRound.Words;
@@ -91,7 +91,7 @@ public final class RoundResults {
     private Outcome outcome(RoundState round) {
         Words words = words(round);
         if (!round.ended()) {
-            Judging judging = scorer.judging(round);
+            Judging judging = scorer.submissions().judging(round);
             return new Outcome(score(round, judging, words, judging.complete()), false);
         }
         Instant ended = round.endedAt().orElseThrow();
@@ -136,7 +136,7 @@ public final class RoundResults {
         if (known != null) {
             return known;
         }
-        Judging judging = scorer.judging(round);
+        Judging judging = scorer.submissions().judging(round);
         if (judging.complete()) {
             fullyJudged.put(end, judging);
         }

@@ -11,7 +11,7 @@ import onsite.app.platform.store.StoredSubmission;
 import onsite.exercise.Verdict;
 
 /// Finds out from a round's drafts how long the candidate took to write their code.
-record WritingTime(Journal journal, RoundScorer scorer) {
+record WritingTime(Journal journal) {
 
     /// The time on a problem's own clock when its accepted code was first there, submitted or not.
     Optional<Duration> of(RoundState round, RoundExerciseState item) {
@@ -28,7 +28,7 @@ record WritingTime(Journal journal, RoundScorer scorer) {
                                     item.index(),
                                     accepted.submission().language()),
                             accepted);
-                    RoundState then = scorer.asOf(round, written);
+                    RoundState then = new RoundTimeline(journal).asOf(round, written);
                     return then.items().stream()
                             .filter(other -> other.index() != item.index())
                             .map(RoundExerciseState::used)

@@ -5,6 +5,9 @@
 /// too, so a mock interview stays the same when the content changes. Corrupt events are skipped, so a round can always
 /// be shown.
 ///
+/// A [RoundRule] says which evidence counts. [CodingEvidenceCollector] and [EditorEvidenceCollector] collect it from
+/// the round's submissions ([RoundSubmissions]), and from its timer and hints ([RoundTimeline]).
+///
 /// [RoundResults] stores a finished round's result, so that new rules don't change it.
 ///
 /// An exercise that declares [TimedStages] gets points for each stage. [TimedStagesAttempt] finds the evidence in its

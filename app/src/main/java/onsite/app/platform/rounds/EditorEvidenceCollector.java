@@ -1,0 +1,75 @@
+package onsite.app.platform.rounds;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import onsite.app.platform.store.StoredSubmission;
+import onsite.coach.mock.EditorExerciseScore;
+import onsite.coach.mock.Scorecard;
+import onsite.exercise.Verdict;
+
+/// Collects the evidence for an exercise that's solved in the shared editor: its verdicts, or its timed stages.
+record EditorEvidenceCollector(RoundSubmissions submissions, RoundTimeline timeline) {
+    /// Empty without a verdict.
+    Optional<EditorExerciseScore> verdicts(RoundState round, RoundExerciseState item, RoundRule rule, boolean early) {
+        List<StoredSubmission> all = submissions.judged(round, item);
+        if (all.isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<EditorExerciseScore.Solved> solved = all.stream()
+                .filter(each -> each.submission().exercise().equals(item.exercise()))
+                .filter(each -> each.judgement().orElseThrow().verdict() == Verdict.ACCEPTED)
+                .findFirst()
+                .map(StoredSubmission::at)
+                .map(at -> solved(round, item, rule, at));
+        List<Verdict> verdicts = all.stream()
+                .map(each -> each.judgement().orElseThrow().verdict())
+                .toList();
+        String last = all.getLast().judgement().orElseThrow().label();
+        return Optional.of(new EditorExerciseScore(
+                rule.hasRevealingHints(), round.plan().minutes(), early, verdicts, last, solved));
+    }
+
+    private EditorExerciseScore.Solved solved(RoundState round, RoundExerciseState item, RoundRule rule, Instant at) {
+        Duration took = timeline.usedUntil(round, at);
+        boolean readSolution = timeline.hadReadSolution(round, item, at);
+        List<Integer> hints = timeline.hints(round, item, at);
+        if (!item.rules().countsHelp()) {
+            return new EditorExerciseScore.Solved(took, readSolution, hints);
+        }
+        long stages = submissions.judged(round, item).stream()
+                .map(each -> each.submission().exercise())
+                .distinct()
+                .count();
+        double helpPerStage = (double) timeline.countHelp(round, item, at) / stages;
+        boolean unexplained = rule.requiresExplanation() && item.approach().isEmpty();
+        return new EditorExerciseScore.Solved(took, readSolution, hints, helpPerStage, unexplained);
+    }
+
+    /// Empty until a submission has a verdict.
+    Optional<TimedStagesAttempt> stages(RoundState round, RoundExerciseState item, TimedStages stages) {
+        // A list of submissions leaves out the results of single tests.
+        List<StoredSubmission> complete = submissions.judged(round, item).stream()
+                .flatMap(each -> submissions.find(each.id()).stream())
+                .toList();
+        if (complete.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(new TimedStagesAttempt(
+                stages,
+                submissions.parts().apply(item.exercise()),
+                complete,
+                at -> timeline.usedUntil(round, at),
+                Duration.ofMinutes(round.plan().minutes())));
+    }
+
+    Scorecard points(RoundState round, RoundExerciseState item, TimedStagesAttempt attempt, boolean early) {
+        Instant until = attempt.passed(attempt.numbers().getLast())
+                .orElse(attempt.submissions().getLast())
+                .at();
+        boolean readSolution = timeline.hadReadSolution(round, item, until);
+        return attempt.score(early, timeline.countHelp(round, item, until), readSolution)
+                .scorecard();
+    }
+}
