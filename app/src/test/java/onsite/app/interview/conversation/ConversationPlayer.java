@@ -149,7 +149,7 @@ abstract class ConversationPlayer {
     private static final class OfRound extends ConversationPlayer {
         private final SessionId id = SessionId.next(new SecureRandom());
         private final String format;
-        private ExerciseId exercise;
+        private Optional<ExerciseId> work = Optional.empty();
 
         OfRound(Server server, StoppedClock clock, String format, List<String> questions) throws Exception {
             super(server, clock);
@@ -166,7 +166,8 @@ abstract class ConversationPlayer {
         }
 
         private void beginWork(RoundFormat of) throws Exception {
-            exercise = new ExerciseId(of.kind(), new Slug(sample().slug()));
+            var exercise = new ExerciseId(of.kind(), new Slug(sample().slug()));
+            work = Optional.of(exercise);
             append(RoundPlan.single(of.countsAs(), exercise, 45));
             if (of.room() instanceof Room.OwnPage) {
                 api.form(ExerciseRegistry.address(exercise) + "?round=" + id, Map.of("language", "python"));
@@ -212,7 +213,7 @@ abstract class ConversationPlayer {
         }
 
         private String code(Map<String, String> fields) throws IOException {
-            return fields.get("code").equals("wrong")
+            return "wrong".equals(fields.get("code"))
                     ? sample().wrong()
                     : sample().right().get(stage(fields) - 1);
         }
@@ -222,7 +223,7 @@ abstract class ConversationPlayer {
         }
 
         private String stageId(Map<String, String> fields) throws IOException {
-            return new ExerciseStage(exercise, stage(fields))
+            return new ExerciseStage(work.orElseThrow(), stage(fields))
                     .idAmong(sample().right().size())
                     .shortText();
         }
@@ -236,7 +237,7 @@ abstract class ConversationPlayer {
         private int type(Map<String, String> fields) throws Exception {
             String drafts = "/api/v1/drafts/%s/%s?round=%s"
                     .formatted(stageId(fields), sample().language().id(), id);
-            api.put(exercise.is(ExerciseId.PROBLEM) ? address() + "/code" : drafts, inEditor(fields));
+            api.put(work.orElseThrow().is(ExerciseId.PROBLEM) ? address() + "/code" : drafts, inEditor(fields));
             int status = super.act("ask", Map.of("item", "0", "text", "I think that's it."));
             while (!Jsoup.parse(page()).select("[data-reading]").isEmpty()) {
                 super.act("observe", Map.of());
@@ -245,7 +246,7 @@ abstract class ConversationPlayer {
         }
 
         private int submit(Map<String, String> fields) throws Exception {
-            if (!exercise.is(ExerciseId.PROBLEM)) {
+            if (!work.orElseThrow().is(ExerciseId.PROBLEM)) {
                 var body = Map.of(
                         "problem", stageId(fields),
                         "language", sample().language().id(),
@@ -361,15 +362,15 @@ abstract class ConversationPlayer {
 
         private static String describe(Map<String, String> event) {
             if (!event.containsKey("move")) {
-                return words(event.get("do"), event.getOrDefault("id", ""));
+                return words(event.getOrDefault("do", ""), event.getOrDefault("id", ""));
             }
             return words(
-                    event.get("explains").isEmpty() ? "talk" : "explain",
+                    event.getOrDefault("explains", "").isEmpty() ? "talk" : "explain",
                     "->",
-                    event.get("move"),
-                    event.get("facts").isEmpty() ? "" : "facts=" + event.get("facts"),
-                    help(event.get("help")),
-                    event.get("model").isEmpty() ? "" : "by-model");
+                    event.getOrDefault("move", ""),
+                    event.getOrDefault("facts", "").isEmpty() ? "" : "facts=" + event.getOrDefault("facts", ""),
+                    help(event.getOrDefault("help", "")),
+                    event.getOrDefault("model", "").isEmpty() ? "" : "by-model");
         }
 
         @Override

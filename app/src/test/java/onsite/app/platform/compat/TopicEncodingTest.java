@@ -35,7 +35,7 @@ class TopicEncodingTest {
                 TopicEncoding.inDesign(Map.of("move", move, "topic", topic, "words", "Look."), RecordJson::write);
 
         assertThat(TopicEncoding.inDesign(upgraded, _ -> "")).isEqualTo(upgraded);
-        return RecordJson.read(upgraded.get("topic"), Topic.class);
+        return RecordJson.read(upgraded.getOrDefault("topic", ""), Topic.class);
     }
 
     @Test
