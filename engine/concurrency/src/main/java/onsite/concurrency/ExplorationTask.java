@@ -1,13 +1,12 @@
 package onsite.concurrency;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.util.Map;
 import java.util.function.Function;
+import onsite.runner.wire.Json;
 
 /// The JSON task that the Go and Python explorers read from standard input.
 final class ExplorationTask {
-    private static final JsonMapper JSON = new JsonMapper();
 
     private ExplorationTask() {}
 
@@ -16,7 +15,7 @@ final class ExplorationTask {
     static byte[] json(
             Kata kata, Map<String, String> files, int times, Function<Kata.Program, Map<String, Object>> program)
             throws JsonProcessingException {
-        return JSON.writeValueAsBytes(Map.of(
+        return Json.MAPPER.writeValueAsBytes(Map.of(
                 "file", kata.file(),
                 "class", kata.type(),
                 "knownAs", kata.knownAs(),

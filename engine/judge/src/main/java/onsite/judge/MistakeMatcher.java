@@ -1,7 +1,6 @@
 package onsite.judge;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -26,13 +25,13 @@ import onsite.runner.language.Compilation;
 import onsite.runner.language.Program;
 import onsite.runner.run.FunctionSubmissionRunner;
 import onsite.runner.run.RunLog;
+import onsite.runner.wire.Json;
 
 /// Finds the wrong submissions that a candidate's code behaves like. Their results are cached with the tests.
 /// Thread-safe.
 record MistakeMatcher(
         ProgramRunner programRunner, TestCaseCache testCache, AnswerChecker checker, FunctionSubmissionRunner runner) {
     private static final int CHARACTERS_MAX = 1_000;
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     /// Waits for a free slot. Leaves out the wrong submissions whose language isn't installed.
     ///
@@ -124,7 +123,7 @@ record MistakeMatcher(
     private static String hash(Problem problem, String answer) throws IOException {
         boolean ignoresOrder = problem.checker() instanceof AnswerCheckerType.Unordered
                 || problem.checker() instanceof AnswerCheckerType.AnyValid;
-        return Integer.toHexString((ignoresOrder ? sorted(JSON.readTree(answer)) : answer).hashCode());
+        return Integer.toHexString((ignoresOrder ? sorted(Json.MAPPER.readTree(answer)) : answer).hashCode());
     }
 
     private static String sorted(JsonNode answer) {

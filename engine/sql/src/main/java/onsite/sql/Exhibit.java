@@ -1,6 +1,6 @@
 package onsite.sql;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import onsite.exercise.Judgement;
 import onsite.exercise.text.HumanFormat;
+import onsite.runner.wire.Json;
 
 /// One piece of a verdict's evidence. Judgements store these as JSON, so keep the components' names.
 ///
@@ -15,7 +16,7 @@ import onsite.exercise.text.HumanFormat;
 /// @param marks a remark for each row, such as `missing`; most are empty
 public record Exhibit(
         Kind kind, String title, String text, List<String> columns, List<List<String>> rows, List<String> marks) {
-    static final JsonMapper JSON = new JsonMapper();
+    static final ObjectMapper JSON = Json.MAPPER;
     static final String SCRIPT = "Script";
 
     private static final int ROWS_MAX = 40;

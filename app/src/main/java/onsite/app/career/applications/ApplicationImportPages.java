@@ -13,13 +13,14 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
+import onsite.app.platform.refusal.RefusalException;
+import onsite.app.platform.refusal.RefusalReason;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.store.DiskFullException;
 import onsite.app.platform.store.Journal;
 import onsite.app.platform.store.StoreBusyException;
 import onsite.app.platform.store.StoreException;
 import onsite.app.platform.text.ImportDateParser;
-import onsite.app.platform.web.HttpErrorException;
-import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.app.platform.web.RequestBody;
 import onsite.app.platform.web.Routes;
@@ -90,10 +91,11 @@ public record ApplicationImportPages(AppContext app) implements Routes {
                 }
             }
         } catch (IllegalArgumentException e) {
-            throw HttpErrors.badRequest("Nothing was added", "The form has a % that isn't encoded.");
-        } catch (HttpErrorException e) {
-            throw e.problem().status() == 413
-                    ? new HttpErrorException(413, "Nothing was added", ApplicationImport.SIZE.refusal("This text"))
+            throw Refusals.malformed("Nothing was added", "The form has a % that isn't encoded.");
+        } catch (RefusalException e) {
+            throw e.reason() == RefusalReason.TOO_LARGE
+                    ? new RefusalException(
+                            RefusalReason.TOO_LARGE, "Nothing was added", ApplicationImport.SIZE.refusal("This text"))
                     : e;
         }
         return form;
@@ -125,7 +127,7 @@ public record ApplicationImportPages(AppContext app) implements Routes {
                     .importing(app.zone(), app.today(), () -> journal.imports().from("a table", adding));
         } catch (StoreException e) {
             if (e.getCause() instanceof DiskFullException || e.getCause() instanceof StoreBusyException) {
-                throw HttpErrors.unavailable("Only some were added", String.valueOf(e.getMessage()));
+                throw Refusals.unavailable("Only some were added", String.valueOf(e.getMessage()));
             }
             throw e;
         }

@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.Optional;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.store.StoredInterviewTarget;
 import onsite.app.platform.store.SubmissionId;
 import onsite.app.platform.web.FormParams;
-import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.app.platform.web.Routes;
 import onsite.career.application.Application;
@@ -55,7 +55,7 @@ public record ApplicationPages(AppContext app) implements Routes {
         return board.all().stream()
                 .filter(each -> each.id().equals(context.pathParam("id")))
                 .findFirst()
-                .orElseThrow(() -> HttpErrors.notFound("No such application", "This application doesn't exist."));
+                .orElseThrow(() -> Refusals.notFound("No such application", "This application doesn't exist."));
     }
 
     private void showBoard(UserContext user, Context context, ApplicationForm adding) {
@@ -176,8 +176,8 @@ public record ApplicationPages(AppContext app) implements Routes {
         Application after = KebabCaseEnum.of(ApplicationStage.class, to)
                 .map(stage -> stage == now.stage() && now.isOpen() ? now : now.movedTo(stage, app.today()))
                 .or(() -> KebabCaseEnum.of(ApplicationOutcome.class, to).map(now::ended))
-                .orElseThrow(() -> HttpErrors.unprocessable(
-                        "No such stage", "Choose one of the stages on the page, not '" + to + "'."));
+                .orElseThrow(() ->
+                        Refusals.invalid("No such stage", "Choose one of the stages on the page, not '" + to + "'."));
         change(user, application, after);
         if (context.formParam("stay") != null) {
             toApplication(context);
@@ -193,7 +193,7 @@ public record ApplicationPages(AppContext app) implements Routes {
         Application after = switch (FormParams.text(context, "outcome", 20)) {
             case "passed" -> now.stage().next().map(now::at).orElse(now);
             case "failed" -> now.ended(ApplicationOutcome.REJECTED);
-            default -> throw HttpErrors.unprocessable("No such outcome", "Use 'passed' or 'failed'.");
+            default -> throw Refusals.invalid("No such outcome", "Use 'passed' or 'failed'.");
         };
         String stage = switch (FormParams.text(context, "stage", 60)) {
             case "application" -> ApplicationStage.APPLIED.id();

@@ -7,12 +7,12 @@ import java.util.Map;
 import java.util.Optional;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.store.JournalEntries;
 import onsite.app.platform.store.JournalEntryKind;
 import onsite.app.platform.store.JournalEntryKind.Text;
 import onsite.app.platform.store.SubmissionId;
 import onsite.app.platform.web.Form;
-import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.app.platform.web.Routes;
 import onsite.career.application.ApplicationBoard;
@@ -34,7 +34,7 @@ public record EmailPages(AppContext app) implements Routes {
 
     private static EmailType letter(Context context) {
         return KebabCaseEnum.of(EmailType.class, context.pathParam("letter"))
-                .orElseThrow(() -> HttpErrors.notFound("No such email", "This email doesn't exist."));
+                .orElseThrow(() -> Refusals.notFound("No such email", "This email doesn't exist."));
     }
 
     private void write(UserContext user, Context context, Form name) {

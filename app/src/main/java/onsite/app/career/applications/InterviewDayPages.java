@@ -8,12 +8,12 @@ import java.util.Map;
 import java.util.Optional;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.store.JournalEntries;
 import onsite.app.platform.store.JournalEntryKind;
 import onsite.app.platform.store.JournalEntryKind.Text;
 import onsite.app.platform.web.Form;
 import onsite.app.platform.web.FormParams;
-import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.app.platform.web.Routes;
 import onsite.career.application.ApplicationBoard;
@@ -72,7 +72,7 @@ public record InterviewDayPages(AppContext app) implements Routes {
     private void strike(UserContext user, Context context) {
         String id = context.pathParam("id");
         if (wins(user).find(id).isEmpty()) {
-            throw HttpErrors.notFound("No such win", "This note no longer exists.");
+            throw Refusals.notFound("No such win", "This note no longer exists.");
         }
         wins(user).remove(id, app.now());
         context.redirect("/day#wins", HttpStatus.SEE_OTHER);

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.rounds.VoteGuessView;
 import onsite.app.platform.session.EventCodec;
 import onsite.app.platform.store.JournalEntryKind;
@@ -18,7 +19,6 @@ import onsite.app.platform.store.SessionEventLog.StoredEvent;
 import onsite.app.platform.store.SubmissionId;
 import onsite.app.platform.web.Form;
 import onsite.app.platform.web.FormParams;
-import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.app.platform.web.Routes;
 import onsite.career.negotiation.Negotiation;
@@ -126,7 +126,7 @@ public record NegotiationPages(AppContext app) implements Routes {
 
     private void beginExample(UserContext user, Context context) {
         PracticeOffer example = KebabCaseEnum.of(PracticeOffer.class, FormParams.text(context, "example", 20))
-                .orElseThrow(() -> HttpErrors.unprocessable("No such offer", "The Negotiation page lists all offers."));
+                .orElseThrow(() -> Refusals.invalid("No such offer", "The Negotiation page lists all offers."));
         begin(user, context, NegotiationOfferForm.of(example.setup(0)));
     }
 
@@ -211,7 +211,7 @@ public record NegotiationPages(AppContext app) implements Routes {
         List<StoredEvent> events = find(user, context).row().events();
         int moves = FormParams.integer(context, "move");
         if (moves < 0 || moves >= events.size()) {
-            throw HttpErrors.unprocessable("No such move", "This negotiation doesn't have that many moves.");
+            throw Refusals.invalid("No such move", "This negotiation doesn't have that many moves.");
         }
         open(
                 user,
@@ -225,7 +225,7 @@ public record NegotiationPages(AppContext app) implements Routes {
         return SubmissionId.of(context.pathParam("id"))
                 .flatMap(log(user)::find)
                 .flatMap(NegotiationPages::restored)
-                .orElseThrow(() -> HttpErrors.notFound("No such negotiation", "This negotiation doesn't exist."));
+                .orElseThrow(() -> Refusals.notFound("No such negotiation", "This negotiation doesn't exist."));
     }
 
     /// Empty if the row is damaged.

@@ -9,13 +9,13 @@ import java.util.Map;
 import java.util.Optional;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.store.JournalEntries;
 import onsite.app.platform.store.JournalEntry;
 import onsite.app.platform.store.JournalEntryKind;
 import onsite.app.platform.store.JournalEntryKind.Fields;
 import onsite.app.platform.web.Form;
 import onsite.app.platform.web.FormParams;
-import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.app.platform.web.Routes;
 
@@ -133,7 +133,7 @@ public record OfferPages(AppContext app) implements Routes {
         JournalEntry<Fields> entry = entry(user, context);
         String answer = FormParams.field(context, "renews");
         if (!answer.matches("true|false")) {
-            throw HttpErrors.unprocessable("No answer", "Go back, and choose whether the grant renews.");
+            throw Refusals.invalid("No answer", "Go back, and choose whether the grant renews.");
         }
         if (!entry.removed()) {
             Map<String, String> fields = new HashMap<>(entry.body().fields());
@@ -198,7 +198,7 @@ public record OfferPages(AppContext app) implements Routes {
     private JournalEntry<Fields> entry(UserContext user, Context context) {
         return offers(user)
                 .find(context.pathParam("id"))
-                .orElseThrow(() -> HttpErrors.notFound("No such offer", "This offer doesn't exist."));
+                .orElseThrow(() -> Refusals.notFound("No such offer", "This offer doesn't exist."));
     }
 
     private static JournalEntries<Fields> offers(UserContext user) {

@@ -12,13 +12,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.store.JournalEntries;
 import onsite.app.platform.store.JournalEntry;
 import onsite.app.platform.store.JournalEntryKind;
 import onsite.app.platform.store.JournalEntryKind.Fields;
 import onsite.app.platform.web.Form;
 import onsite.app.platform.web.FormParams;
-import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.app.platform.web.Routes;
 import onsite.career.typed.InputParser;
@@ -143,7 +143,7 @@ public record PayPages(AppContext app) implements Routes {
     private void removePoint(UserContext user, Context context) {
         String id = context.pathParam("id");
         if (points(user).find(id).isEmpty()) {
-            throw HttpErrors.notFound("No such number", "This data point doesn't exist.");
+            throw Refusals.notFound("No such number", "This data point doesn't exist.");
         }
         points(user).remove(id, app.now());
         context.redirect("/pay#own", HttpStatus.SEE_OTHER);

@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Optional;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.store.JournalEntryKind;
 import onsite.app.platform.stories.StoryFeedbackView;
 import onsite.app.platform.web.FormParams;
-import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.app.platform.web.RequestGuard;
 import onsite.app.platform.web.Routes;
@@ -38,7 +38,7 @@ record RehearsalPages(AppContext app) implements Routes {
     private void ask(UserContext user, Context context) {
         List<Question> likely = StoryTopics.of(app.interview(), user).likely();
         if (likely.isEmpty()) {
-            throw HttpErrors.conflict("Nothing to ask", "The content folder has no behavioral questions.");
+            throw Refusals.conflict("Nothing to ask", "The content folder has no behavioral questions.");
         }
         Question question = likely.get(app.random().nextInt(likely.size()));
         context.redirect(ExerciseRegistry.address(ExerciseId.question(question.slug())));

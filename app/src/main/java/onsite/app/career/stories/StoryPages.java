@@ -14,13 +14,13 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
+import onsite.app.platform.refusal.RefusalException;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.store.JournalEntries;
 import onsite.app.platform.store.JournalEntry;
 import onsite.app.platform.store.JournalEntryKind;
 import onsite.app.platform.store.SubmissionId;
 import onsite.app.platform.web.FormParams;
-import onsite.app.platform.web.HttpErrorException;
-import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.app.platform.web.Routes;
 import onsite.career.story.Story;
@@ -184,8 +184,8 @@ record StoryPages(AppContext app) implements Routes {
         return stories(user).find(context.pathParam("id")).orElseThrow(StoryPages::missing);
     }
 
-    private static HttpErrorException missing() {
-        return HttpErrors.notFound("No such story", "The Stories page lists all your stories.");
+    private static RefusalException missing() {
+        return Refusals.notFound("No such story", "The Stories page lists all your stories.");
     }
 
     private static JournalEntries<Story> stories(UserContext user) {

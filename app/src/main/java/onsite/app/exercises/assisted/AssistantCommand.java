@@ -9,6 +9,7 @@ import java.util.concurrent.Callable;
 import onsite.app.platform.command.CommandContext;
 import onsite.app.platform.modelclient.LanguageModelClient;
 import onsite.app.platform.modelclient.LanguageModelSettings;
+import onsite.app.platform.refusal.RefusalException;
 import onsite.app.platform.session.SessionStore;
 import onsite.app.platform.store.PersonId;
 import onsite.app.platform.store.Store;
@@ -17,7 +18,6 @@ import onsite.app.platform.submissions.SharedProgramRunner;
 import onsite.app.platform.terminal.BadInputException;
 import onsite.app.platform.terminal.ExitCode;
 import onsite.app.platform.text.DisplaySanitizer;
-import onsite.app.platform.web.HttpErrorException;
 import onsite.catalog.Diagnostics;
 import onsite.codebase.assisted.AssistedCatalog;
 import onsite.codebase.assisted.AssistedExercise;
@@ -115,7 +115,7 @@ public final class AssistantCommand implements Callable<Integer> {
             } finally {
                 folder.follow(id, before, actions.round());
             }
-        } catch (HttpErrorException refusal) {
+        } catch (RefusalException refusal) {
             throw new BadInputException(String.valueOf(refusal.getMessage()), refusal);
         }
     }

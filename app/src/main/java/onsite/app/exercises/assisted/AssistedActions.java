@@ -12,13 +12,14 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import onsite.app.exercises.assisted.ScriptedAssistant.Reply;
 import onsite.app.platform.modelclient.LanguageModelClient;
+import onsite.app.platform.refusal.RefusalException;
+import onsite.app.platform.refusal.RefusalReason;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.session.EventCodec;
 import onsite.app.platform.session.Session;
 import onsite.app.platform.session.SessionStore;
 import onsite.app.platform.store.JournalEntryKind;
 import onsite.app.platform.store.SubmissionId;
-import onsite.app.platform.web.HttpErrorException;
-import onsite.app.platform.web.HttpErrors;
 import onsite.coach.session.SessionScore;
 import onsite.codebase.assisted.AssistedExercise;
 import onsite.codebase.assisted.AssistedTestRunner;
@@ -36,7 +37,7 @@ import onsite.exercise.Submission;
 import onsite.runner.ExecutionSlot;
 import onsite.runner.ProgramRunner;
 
-/// The candidate's actions in one round, from the browser or a terminal. An invalid action throws [HttpErrorException]
+/// The candidate's actions in one round, from the browser or a terminal. An invalid action throws [RefusalException]
 /// and changes nothing.
 record AssistedActions(
         SessionStore<AssistedEvent, AssistedRound> sessions,
@@ -78,8 +79,8 @@ record AssistedActions(
         sessions.appendAnyway(id, event);
     }
 
-    private static HttpErrorException refusal(String sentence) {
-        return HttpErrors.conflict("Not now", sentence);
+    private static RefusalException refusal(String sentence) {
+        return Refusals.conflict("Not now", sentence);
     }
 
     private AssistedRound coding() {
@@ -104,7 +105,7 @@ record AssistedActions(
         try {
             var _ = new Submission(exercise.id(), exercise.about().language(), own, Optional.empty());
         } catch (IllegalArgumentException e) {
-            throw HttpErrors.unprocessable("Not saved", "Onsite can't save this: " + e.getMessage() + ".");
+            throw Refusals.invalid("Not saved", "Onsite can't save this: " + e.getMessage() + ".");
         }
         add(new AssistedEvent.Edited(FileDeltas.between(editable().files(), own)));
     }
@@ -131,7 +132,7 @@ record AssistedActions(
             slot.moveToUntimedPool();
             return job.run(new AssistedTestRunner(exercise, slot));
         } catch (IOException e) {
-            throw HttpErrors.unavailable("Can't run", "Onsite couldn't run the program: " + e.getMessage());
+            throw Refusals.unavailable("Can't run", "Onsite couldn't run the program: " + e.getMessage());
         }
     }
 
@@ -147,7 +148,7 @@ record AssistedActions(
 
     private static String checked(String text) {
         if (text.isBlank() || text.length() > TEXT_MAX) {
-            throw HttpErrors.unprocessable(
+            throw Refusals.invalid(
                     "Can't ask that",
                     text.isBlank()
                             ? "Say what you'd like the assistant to do."
@@ -174,7 +175,7 @@ record AssistedActions(
         try {
             reply = model.reply(messages);
         } catch (LanguageModelClient.Unavailable e) {
-            throw new HttpErrorException(502, "No reply", e.sentence());
+            throw new RefusalException(RefusalReason.OTHER_SERVER_FAILED, "No reply", e.sentence());
         }
         coding();
         String name = model.server().model();

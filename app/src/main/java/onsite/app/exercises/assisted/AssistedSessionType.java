@@ -19,6 +19,7 @@ import onsite.app.platform.context.Workspace;
 import onsite.app.platform.editor.ChangedLines;
 import onsite.app.platform.modelclient.LanguageModelClient;
 import onsite.app.platform.practice.Recommendation;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.rounds.DebriefView;
 import onsite.app.platform.session.Session;
 import onsite.app.platform.session.SessionRunner;
@@ -28,7 +29,6 @@ import onsite.app.platform.session.SessionType;
 import onsite.app.platform.submissions.InitialEditorCode;
 import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.Html;
-import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.codebase.assisted.AssistedExercise;
 import onsite.codebase.assisted.ProposedEdit;
@@ -117,7 +117,7 @@ public final class AssistedSessionType implements SessionType<AssistedEvent, Ass
             var page = new Waiting(name, session.address());
             app.show(request, "exercises/assisted/waiting", name, Section.PRACTICE, page);
         } else if (round.phase() == Phase.CODING && round.isInFolder()) {
-            throw HttpErrors.conflict(
+            throw Refusals.conflict(
                     "This round is in your editor",
                     "Its code is in " + round.began().folder() + ". Continue with ./onsite assistant.");
         } else {
@@ -199,7 +199,7 @@ public final class AssistedSessionType implements SessionType<AssistedEvent, Ass
             case "answer" -> answer(actions, context);
             case "replay" -> conclude(actions, context);
             case "repair" -> actions.reopen();
-            default -> throw HttpErrors.notFound("Not found", "That action doesn't exist in an assisted round.");
+            default -> throw Refusals.notFound("Not found", "That action doesn't exist in an assisted round.");
         }
         boolean repairing = actions.round().first(AssistedEvent.Reopened.class).isPresent();
         context.redirect(session.address() + (repairing ? "/repair" : ""), HttpStatus.SEE_OTHER);
@@ -220,7 +220,7 @@ public final class AssistedSessionType implements SessionType<AssistedEvent, Ass
         Map<String, String> files = InitialEditorCode.files(code.replace("\r\n", "\n"));
         if (FormParams.integer(context, "version") != round.version()
                 && !actions.exercise().own(files).equals(round.files())) {
-            throw HttpErrors.conflict(
+            throw Refusals.conflict(
                     "Changed elsewhere",
                     "This round's code has changed in another tab. Copy what you want to keep, then reload.");
         }
@@ -230,7 +230,7 @@ public final class AssistedSessionType implements SessionType<AssistedEvent, Ass
     /// Rejects the request unless the open proposal is the one that the candidate saw.
     private static AssistedActions shown(AssistedActions actions, Context context) {
         if (actions.open().made().number() != FormParams.integer(context, "offer")) {
-            throw HttpErrors.conflict("Too late", "Another proposal is open now. Reload the page.");
+            throw Refusals.conflict("Too late", "Another proposal is open now. Reload the page.");
         }
         return actions;
     }
@@ -238,13 +238,13 @@ public final class AssistedSessionType implements SessionType<AssistedEvent, Ass
     private LanguageModelClient model() {
         return app.ownModel()
                 .get()
-                .orElseThrow(() -> HttpErrors.conflict("No model", "Your language model is off. See Setup."));
+                .orElseThrow(() -> Refusals.conflict("No model", "Your language model is off. See Setup."));
     }
 
     private void allow(AssistedActions actions, Context context) {
         LanguageModelClient model = model();
         if (!FormParams.field(context, "address").equals(model.server().consentAddress())) {
-            throw HttpErrors.conflict("Another model", "Your model has changed. Reload the page.");
+            throw Refusals.conflict("Another model", "Your model has changed. Reload the page.");
         }
         actions.allow(model);
     }

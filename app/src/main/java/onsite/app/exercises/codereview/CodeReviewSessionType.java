@@ -19,6 +19,7 @@ import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.context.Workspace;
 import onsite.app.platform.practice.PracticeSnapshot;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.session.EventCodec;
 import onsite.app.platform.session.Session;
@@ -27,7 +28,6 @@ import onsite.app.platform.session.SessionStore;
 import onsite.app.platform.session.SessionType;
 import onsite.app.platform.store.JournalEntryKind;
 import onsite.app.platform.web.FormParams;
-import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.codebase.review.ProgramReview;
 import onsite.codebase.review.ProgramUnderReview;
@@ -96,7 +96,7 @@ record CodeReviewSessionType(
                 .collect(Collectors.toSet());
         List<ProgramUnderReview> programs = draw(user, exercise, language, seen);
         if (programs.isEmpty()) {
-            throw HttpErrors.conflict(
+            throw Refusals.conflict(
                     "Nothing to review", "There are no programs to review in " + language.label() + ".");
         }
         return round -> Stream.<ReviewEvent>concat(

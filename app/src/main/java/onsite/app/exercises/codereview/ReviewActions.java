@@ -5,11 +5,11 @@ import io.javalin.http.Context;
 import io.javalin.http.HttpStatus;
 import java.util.Optional;
 import onsite.app.platform.context.AppContext;
+import onsite.app.platform.refusal.RefusalException;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.session.Session;
 import onsite.app.platform.session.SessionRunner;
 import onsite.app.platform.web.FormParams;
-import onsite.app.platform.web.HttpErrorException;
-import onsite.app.platform.web.HttpErrors;
 import onsite.coach.mock.TargetComplexity;
 import onsite.codebase.review.ProgramReview;
 import onsite.codebase.review.ProgramReview.Claim;
@@ -67,7 +67,7 @@ record ReviewActions(AppContext app, SessionRunner<ReviewEvent, ReviewRound> run
                                 .orElse("");
                 app.user(request).drafts().closeForm(request);
                 request.redirect(session.address() + (open.isEmpty() ? "" : "?open=" + open), HttpStatus.SEE_OTHER);
-            } catch (HttpErrorException refusal) {
+            } catch (RefusalException refusal) {
                 pages.showRoom(
                         request,
                         session,
@@ -89,12 +89,12 @@ record ReviewActions(AppContext app, SessionRunner<ReviewEvent, ReviewRound> run
         Claim claim = KebabCaseEnum.of(Claim.class, FormParams.field(turn.request(), "claim"))
                 .filter(it -> it != (turn.problem().isEmpty() ? Claim.SLOW : Claim.WRONG))
                 .map(it -> it == Claim.WRONG ? Claim.SUSPECT : it)
-                .orElseThrow(() -> HttpErrors.unprocessable("No such answer", "Choose one of the answers."));
+                .orElseThrow(() -> Refusals.invalid("No such answer", "Choose one of the answers."));
         if (turn.review().outcome().isEmpty()) {
             String growth = claim != Claim.SLOW
                     ? ""
                     : ComplexityClass.of(FormParams.field(turn.request(), "growth"))
-                            .orElseThrow(() -> HttpErrors.unprocessable("No complexity", "Say how its time grows."))
+                            .orElseThrow(() -> Refusals.invalid("No complexity", "Say how its time grows."))
                             .notation();
             answer(turn, claim, growth, "", verifier(turn).ofFlaw(turn.problem()));
         }
@@ -135,7 +135,7 @@ record ReviewActions(AppContext app, SessionRunner<ReviewEvent, ReviewRound> run
         }
         String source = FormParams.text(turn.request(), "text", TEXT_MAX).replace("\r\n", "\n");
         if (isProof && source.strip().equals(turn.review().program().source().strip())) {
-            throw HttpErrors.unprocessable("No fix", "You haven't changed the code yet.");
+            throw Refusals.invalid("No fix", "You haven't changed the code yet.");
         }
         ReviewEvent.Repair repair = verifier(turn).ofRepair(turn.problem(), source);
         if (isProof && !repair.run().fails()) {

@@ -4,10 +4,10 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import onsite.app.platform.compat.KataEncoding;
+import onsite.app.platform.refusal.RefusalException;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.submissions.CustomInputValidator;
 import onsite.app.platform.submissions.PauseRetryingGrader;
-import onsite.app.platform.web.HttpErrorException;
-import onsite.app.platform.web.HttpErrors;
 import onsite.catalog.InputNotation;
 import onsite.codebase.review.ProgramUnderReview;
 import onsite.codebase.review.ProgramUnderReview.Flaw;
@@ -26,7 +26,7 @@ import onsite.exercise.Verdict;
 /// Runs a program under review, or a candidate's repair of it.
 record ReviewedProgramRunner(ProgramUnderReview program, Grader grader) {
 
-    /// @throws HttpErrorException unless the text is exactly one valid input for the problem
+    /// @throws RefusalException unless the text is exactly one valid input for the problem
     ProgramRun onTyped(Problem problem, CustomInputValidator check, String typed) {
         return on(problem, check.inputs(problem, typed, 1).getFirst());
     }
@@ -60,7 +60,7 @@ record ReviewedProgramRunner(ProgramUnderReview program, Grader grader) {
         try {
             return problem.map(it -> on(it, program.evidence()))
                     .orElseGet(() -> failure(judged(program.source(), new TestScope.All()), Optional.empty()));
-        } catch (HttpErrorException refusal) {
+        } catch (RefusalException refusal) {
             if (Thread.currentThread().isInterrupted()) {
                 throw refusal;
             }
@@ -97,15 +97,15 @@ record ReviewedProgramRunner(ProgramUnderReview program, Grader grader) {
             }
             return run;
         } catch (IllegalArgumentException e) {
-            throw HttpErrors.unprocessable("Not run", String.valueOf(e.getMessage()));
+            throw Refusals.invalid("Not run", String.valueOf(e.getMessage()));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-            throw HttpErrors.unavailable("Unavailable", "Onsite is shutting down.");
+            throw Refusals.unavailable("Unavailable", "Onsite is shutting down.");
         }
     }
 
-    private static HttpErrorException unavailable(Judgement run) {
-        return HttpErrors.unavailable(
+    private static RefusalException unavailable(Judgement run) {
+        return Refusals.unavailable(
                 "Not run",
                 "Onsite couldn't run this program: "
                         + run.failure().map(Failure::message).orElse("there's no result."));

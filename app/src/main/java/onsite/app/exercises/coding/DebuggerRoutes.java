@@ -8,9 +8,9 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.submissions.ExamplePictures;
 import onsite.app.platform.submissions.SharedProgramRunner;
-import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.JsonResponses;
 import onsite.app.platform.web.RequestBody;
 import onsite.app.platform.web.Routes;
@@ -37,22 +37,22 @@ public record DebuggerRoutes(AppContext app, SharedProgramRunner shared) impleme
         Submission draft = user.lookup().submission(body);
         Problem problem = app.catalog()
                 .problem(draft.exercise())
-                .orElseThrow(() -> HttpErrors.unprocessable("No debugger", "Only coding problems have a debugger."));
+                .orElseThrow(() -> Refusals.invalid("No debugger", "Only coding problems have a debugger."));
         if (user.lock().round(draft.exercise()).isPresent()) {
-            throw HttpErrors.conflict("No debugger", "The debugger is off until you end the mock round.");
+            throw Refusals.conflict("No debugger", "The debugger is off until you end the mock round.");
         }
         if (!shared.mayRun()) {
             throw SharedProgramRunner.refusal();
         }
         if (!LanguageRegistry.of(draft.language()).hasRecorder() || !shared.canRun(draft.language())) {
-            throw HttpErrors.unprocessable("No debugger", "Onsite can't step through code in this language here.");
+            throw Refusals.invalid("No debugger", "Onsite can't step through code in this language here.");
         }
         var inputs = app.inputCheck().inputs(problem, RequestBody.text(body, "inputs"), 1);
         try {
             JsonResponses.send(
                     context, app.sideTasks().run(user.person(), () -> record(problem, draft, inputs.getFirst())));
         } catch (ExecutionException e) {
-            throw HttpErrors.unavailable("Not recorded", HostFailure.explain(e, draft));
+            throw Refusals.unavailable("Not recorded", HostFailure.explain(e, draft));
         }
     }
 

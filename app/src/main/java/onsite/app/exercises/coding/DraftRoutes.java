@@ -5,11 +5,11 @@ import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.store.DraftKey;
 import onsite.app.platform.submissions.DraftRequestHandler;
 import onsite.app.platform.submissions.EarlierWorkLock;
 import onsite.app.platform.submissions.RequestParameterResolver;
-import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.RequestBody;
 import onsite.app.platform.web.Routes;
 import onsite.catalog.text.ErrorText;
@@ -61,7 +61,7 @@ public record DraftRoutes(AppContext app) implements Routes {
                 .filter(round -> round.id().text().equals(id))
                 .map(round -> EarlierWorkLock.draft(round, exercise, language))
                 .findFirst()
-                .orElseThrow(() -> HttpErrors.notFound(
+                .orElseThrow(() -> Refusals.notFound(
                         "No such round", "There is no round " + ErrorText.quoted(id) + " with this exercise."));
     }
 }

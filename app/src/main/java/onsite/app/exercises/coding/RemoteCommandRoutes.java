@@ -17,6 +17,8 @@ import onsite.app.platform.command.RemoteCommandOutput;
 import onsite.app.platform.command.RemoteCommandRequest;
 import onsite.app.platform.command.RunningServerInfo;
 import onsite.app.platform.context.AppContext;
+import onsite.app.platform.refusal.RefusalException;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.store.DataFolder;
 import onsite.app.platform.store.SubmissionId;
 import onsite.app.platform.submissions.LanguageLookup;
@@ -25,8 +27,6 @@ import onsite.app.platform.submissions.SubmissionService;
 import onsite.app.platform.terminal.BadInputException;
 import onsite.app.platform.terminal.ExitCode;
 import onsite.app.platform.terminal.Terminal;
-import onsite.app.platform.web.HttpErrorException;
-import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.RequestBody;
 import onsite.app.platform.web.RouteAccess;
 import onsite.app.platform.web.Routes;
@@ -60,7 +60,7 @@ public record RemoteCommandRoutes(AppContext app, CommandContext surroundings, D
         var output = new RemoteCommandOutput(context.res().getOutputStream());
         try {
             output.exit(run(request, self, output));
-        } catch (BadInputException | HttpErrorException | CommandLine.ParameterException | InvalidPathException e) {
+        } catch (BadInputException | RefusalException | CommandLine.ParameterException | InvalidPathException e) {
             log.debug("the command line has to run {} itself", request.words(), e);
         }
     }
@@ -73,8 +73,8 @@ public record RemoteCommandRoutes(AppContext app, CommandContext surroundings, D
         }
     }
 
-    private static HttpErrorException refusal() {
-        return HttpErrors.forbidden(
+    private static RefusalException refusal() {
+        return Refusals.forbidden(
                 "Not the command line", "Only Onsite's own command line can use this route. Use /api/v1/judgements.");
     }
 

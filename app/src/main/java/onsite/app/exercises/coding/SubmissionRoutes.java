@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Optional;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.store.StoredSubmission;
 import onsite.app.platform.store.SubmissionId;
 import onsite.app.platform.submissions.SubmissionEventStream;
 import onsite.app.platform.text.JudgementJson;
-import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.JsonResponses;
 import onsite.app.platform.web.RequestBody;
 import onsite.app.platform.web.RouteAccess;
@@ -51,8 +51,7 @@ public record SubmissionRoutes(AppContext app) implements Routes {
                 ? user.lookup().problem(submission.exercise().slug().text()).version()
                 : app.content().root().toString();
         if (body.hasNonNull("version") && !version.equals(RequestBody.text(body, "version"))) {
-            throw HttpErrors.conflict(
-                    "Problem changed", "The problem has changed since Onsite started. Restart Onsite.");
+            throw Refusals.conflict("Problem changed", "The problem has changed since Onsite started. Restart Onsite.");
         }
         SubmissionId id = app.submissions().nextId();
         new SubmissionEventStream(context, id)
@@ -85,7 +84,7 @@ public record SubmissionRoutes(AppContext app) implements Routes {
                 .flatMap(round -> round.plan().items().stream())
                 .anyMatch(item -> item.traced() && item.exercise().equals(submission.exercise()));
         if (isTraced) {
-            throw HttpErrors.conflict(
+            throw Refusals.conflict(
                     "Can't run code", "You can't run this problem's code until you end the mock round.");
         }
         SubmissionId id = app.submissions().submit(user.person(), submission, scope);
@@ -101,7 +100,7 @@ public record SubmissionRoutes(AppContext app) implements Routes {
         }
         Judgement judgement = app.submissions()
                 .await(id)
-                .orElseThrow(() -> HttpErrors.unavailable(
+                .orElseThrow(() -> Refusals.unavailable(
                         "Postponed",
                         "Submission " + id + " is saved, but "
                                 + (lacksWorker(submission)

@@ -10,9 +10,9 @@ import java.util.stream.Collectors;
 import onsite.app.exercises.incident.IncidentAttemptLog.Attempt;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.web.FormParams;
-import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.app.platform.web.Routes;
 import onsite.exercise.ExerciseId;
@@ -66,7 +66,7 @@ public record CapacityPages(AppContext app, RunningShopRegistry shops) implement
                 synchronized (running) {
                     var view = new CapacityView(capacity(user, context), attempt.address(), running.events());
                     if (view.isBusy()) {
-                        throw HttpErrors.conflict("One at a time", "Wait until this run is done.");
+                        throw Refusals.conflict("One at a time", "Wait until this run is done.");
                     }
                     step.take(view, running, context);
                 }

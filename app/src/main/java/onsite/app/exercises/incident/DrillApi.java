@@ -1,7 +1,6 @@
 package onsite.app.exercises.incident;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.javalin.config.RoutesConfig;
@@ -15,9 +14,10 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.app.exercises.incident.IncidentAttemptLog.Attempt;
+import onsite.app.platform.refusal.RefusalException;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.session.SessionRunner;
-import onsite.app.platform.web.HttpErrorException;
-import onsite.app.platform.web.HttpErrors;
+import onsite.app.platform.text.Json;
 import onsite.app.platform.web.JsonResponses;
 import onsite.app.platform.web.Routes;
 import onsite.catalog.text.ErrorText;
@@ -40,7 +40,6 @@ record DrillApi(Function<Context, DrillService> services, SessionRunner<?, ?> co
 
     static final String PATH = "/api/v1/drill";
 
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final int RECENT = 10;
 
     @Override
@@ -56,14 +55,14 @@ record DrillApi(Function<Context, DrillService> services, SessionRunner<?, ?> co
 
     private static JsonNode body(Context context) {
         try {
-            return JSON.readTree(context.bodyAsBytes());
+            return Json.MAPPER.readTree(context.bodyAsBytes());
         } catch (IOException _) {
-            throw HttpErrors.badRequest("Not JSON", "Send a JSON object.");
+            throw Refusals.malformed("Not JSON", "Send a JSON object.");
         }
     }
 
-    private static HttpErrorException none() {
-        return HttpErrors.conflict(
+    private static RefusalException none() {
+        return Refusals.conflict(
                 "No drill is running", "No drill is running. Start one with ./onsite drill start NAME.");
     }
 
@@ -96,7 +95,7 @@ record DrillApi(Function<Context, DrillService> services, SessionRunner<?, ?> co
                     .last(ShiftEvent.End.class)
                     .flatMap(ShiftEvent.End::text)
                     .orElse("");
-            throw HttpErrors.unavailable(
+            throw Refusals.unavailable(
                     "The shop didn't start",
                     (why + " You can talk it through instead: ./onsite drill start " + drill.slug() + " --talk")
                             .strip());

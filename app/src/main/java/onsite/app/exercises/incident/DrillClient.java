@@ -1,7 +1,6 @@
 package onsite.app.exercises.incident;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -13,12 +12,12 @@ import onsite.app.platform.command.CommandContext;
 import onsite.app.platform.command.RunningServerInfo;
 import onsite.app.platform.store.DataFolder;
 import onsite.app.platform.terminal.BadInputException;
+import onsite.app.platform.text.Json;
 import onsite.app.platform.web.AccessToken;
 
 /// The HTTP client that sends `onsite drill` commands to the running server, which hosts the shop.
 record DrillClient(int port, Optional<AccessToken> token) {
 
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final int CONNECT_MILLIS_MAX = 1_000;
     private static final int ANSWER_MILLIS_MAX = 300_000;
 
@@ -48,12 +47,12 @@ record DrillClient(int port, Optional<AccessToken> token) {
                 connection.setRequestProperty("Content-Type", "application/json");
                 connection.setDoOutput(true);
                 try (OutputStream out = connection.getOutputStream()) {
-                    out.write(JSON.writeValueAsBytes(body.get()));
+                    out.write(Json.MAPPER.writeValueAsBytes(body.get()));
                 }
             }
             boolean done = connection.getResponseCode() == HttpURLConnection.HTTP_OK;
             try (InputStream in = done ? connection.getInputStream() : connection.getErrorStream()) {
-                JsonNode answer = JSON.readTree(in);
+                JsonNode answer = Json.MAPPER.readTree(in);
                 if (!done) {
                     throw new BadInputException(answer.path("detail").asText());
                 }

@@ -10,10 +10,10 @@ import java.util.stream.Stream;
 import onsite.app.exercises.incident.IncidentAttemptLog.Attempt;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
+import onsite.app.platform.refusal.RefusalException;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.store.SubmissionId;
-import onsite.app.platform.web.HttpErrorException;
-import onsite.app.platform.web.HttpErrors;
 import onsite.catalog.text.ErrorText;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Slug;
@@ -33,7 +33,7 @@ record DrillService(AppContext app, UserContext user, RunningShopRegistry shops,
         return new IncidentAttemptLog(user.journal(), app.clock());
     }
 
-    /// @throws HttpErrorException if there's no such drill
+    /// @throws RefusalException if there's no such drill
     Drill drill(String slug) {
         return Objects.requireNonNull(bySlug.get(
                 user.exercises().named(ExerciseRegistry.DRILL, slug).id().slug()));
@@ -88,7 +88,7 @@ record DrillService(AppContext app, UserContext user, RunningShopRegistry shops,
     /// Stores the candidate's diagnosis for a finished shift, and its rating. Only the first answer counts.
     Attempt conclude(Drill drill, Attempt attempt, Function<String, String> chosen) {
         if (!attempt.has(ShiftEvent.End.class)) {
-            throw HttpErrors.conflict("Not yet", "End the drill first.");
+            throw Refusals.conflict("Not yet", "End the drill first.");
         }
         if (!attempt.has(ShiftEvent.Cause.class)) {
             ShiftEvent.Cause event =

@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
+import onsite.app.platform.refusal.RefusalException;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.session.EventCodec;
 import onsite.app.platform.store.Journal;
 import onsite.app.platform.store.JournalEntryKind;
 import onsite.app.platform.store.PracticeEntry;
 import onsite.app.platform.store.SessionEventLog;
 import onsite.app.platform.store.SubmissionId;
-import onsite.app.platform.web.HttpErrorException;
-import onsite.app.platform.web.HttpErrors;
 import onsite.coach.memory.Rating;
 import onsite.exercise.ExerciseId;
 import onsite.incident.shift.DrillRating;
@@ -85,10 +85,10 @@ final class IncidentAttemptLog {
         return new SessionEventLog.StoredEvent(CODEC.write(event), clock.instant());
     }
 
-    /// @throws HttpErrorException if the exercise has no attempt with this id
+    /// @throws RefusalException if the exercise has no attempt with this id
     Attempt find(ExerciseId exercise, String id) {
         return find(id).filter(attempt -> attempt.exercise().equals(exercise.text()))
-                .orElseThrow(() -> HttpErrors.notFound("No such attempt", "This attempt doesn't exist."));
+                .orElseThrow(() -> Refusals.notFound("No such attempt", "This attempt doesn't exist."));
     }
 
     Optional<Attempt> find(String id) {

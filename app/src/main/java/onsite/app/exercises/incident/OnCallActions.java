@@ -6,8 +6,8 @@ import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import onsite.app.platform.web.HttpErrorException;
-import onsite.app.platform.web.HttpErrors;
+import onsite.app.platform.refusal.RefusalException;
+import onsite.app.platform.refusal.Refusals;
 import onsite.catalog.text.ErrorText;
 import onsite.exercise.text.HumanFormat;
 import onsite.incident.drill.AlertRule;
@@ -22,7 +22,7 @@ import onsite.incident.live.ShopException;
 import onsite.incident.shift.OnCallShift;
 import onsite.incident.shift.ShiftEvent;
 
-/// The candidate's actions during a shift. Each method throws [HttpErrorException] if the action is invalid in the
+/// The candidate's actions during a shift. Each method throws [RefusalException] if the action is invalid in the
 /// current state.
 record OnCallActions(Drill drill, RunningShopSession running) {
 
@@ -58,8 +58,8 @@ record OnCallActions(Drill drill, RunningShopSession running) {
         }
     }
 
-    static HttpErrorException refusal(String sentence) {
-        return HttpErrors.unprocessable("That won't work", sentence);
+    static RefusalException refusal(String sentence) {
+        return Refusals.invalid("That won't work", sentence);
     }
 
     static OperatorAction parse(String words) {
@@ -83,7 +83,7 @@ record OnCallActions(Drill drill, RunningShopSession running) {
         synchronized (running) {
             Optional<ShiftEvent.Action> underway = shift().underway();
             if (underway.isPresent()) {
-                throw HttpErrors.conflict(
+                throw Refusals.conflict(
                         "One at a time",
                         "That wasn't started. Wait until “" + underway.get().command() + "” is done.");
             }

@@ -14,10 +14,11 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import onsite.app.exercises.incident.IncidentAttemptLog.Attempt;
+import onsite.app.platform.refusal.RefusalException;
+import onsite.app.platform.refusal.RefusalReason;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.store.PersonId;
 import onsite.app.platform.submissions.SharedProgramRunner;
-import onsite.app.platform.web.HttpErrorException;
-import onsite.app.platform.web.HttpErrors;
 import onsite.exercise.ExerciseId;
 import onsite.incident.live.LiveShop;
 import onsite.incident.live.ShopLauncher;
@@ -74,7 +75,7 @@ public final class RunningShopRegistry implements AutoCloseable {
     /// Starts a shop asynchronously. The attempt gets a `Ready` event when the shop is up, or else an `End`.
     ///
     /// @param everySecond called while the shop runs
-    /// @throws HttpErrorException if this user already has one, or has to wait; they then have a place in [#line]
+    /// @throws RefusalException if this user already has one, or has to wait; they then have a place in [#line]
     RunningShopSession start(
             PersonId person,
             ExerciseId exercise,
@@ -87,7 +88,7 @@ public final class RunningShopRegistry implements AutoCloseable {
         }
         synchronized (latest) {
             if (of(person).isPresent()) {
-                throw HttpErrors.conflict(
+                throw Refusals.conflict(
                         "A shop is already running",
                         "You can only run one shop at a time. End "
                                 + of(person)
@@ -110,7 +111,7 @@ public final class RunningShopRegistry implements AutoCloseable {
         long running = latest.values().stream().filter(shop -> !shop.hasEnded()).count();
         int position = line.join(person, exercise);
         if (running + position > shopsMax) {
-            throw HttpErrors.conflict(
+            throw Refusals.conflict(
                     "No room for another shop",
                     ("All of this server's shops are in use. You're number %d in line."
                                     + " Try again within %d seconds to keep your place.")
@@ -139,8 +140,10 @@ public final class RunningShopRegistry implements AutoCloseable {
         try (Stream<Path> all = Files.list(Files.createDirectories(folder))) {
             all.filter(each -> !used.contains(each.getFileName().toString())).forEach(BuildFolder::discard);
         } catch (IOException e) {
-            throw new HttpErrorException(
-                    500, "No room for the shop", "Onsite can't use " + folder + ": " + e.getMessage() + ".");
+            throw new RefusalException(
+                    RefusalReason.BROKEN,
+                    "No room for the shop",
+                    "Onsite can't use " + folder + ": " + e.getMessage() + ".");
         }
     }
 
@@ -155,7 +158,7 @@ public final class RunningShopRegistry implements AutoCloseable {
                 return attempt;
             }
             if (sharing.filter(it -> mayRunElsewhere(attempt, it.clock())).isPresent()) {
-                throw HttpErrors.conflict(
+                throw Refusals.conflict(
                         "This shop is on another server",
                         "Another server of your group started it. Reload the page, or start again"
                                 + " if that server is gone.");

@@ -10,8 +10,8 @@ import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import onsite.app.exercises.incident.IncidentAttemptLog.Attempt;
-import onsite.app.platform.web.HttpErrorException;
-import onsite.app.platform.web.HttpErrors;
+import onsite.app.platform.refusal.RefusalException;
+import onsite.app.platform.refusal.Refusals;
 import onsite.incident.drill.Evidence;
 import onsite.incident.drill.PerSecondTraffic;
 import onsite.incident.live.LiveShop;
@@ -140,10 +140,10 @@ final class RunningShopSession {
                         .toList();
     }
 
-    /// @throws HttpErrorException while the shop is starting
+    /// @throws RefusalException while the shop is starting
     synchronized LiveShop shop() {
         if (shop == null) {
-            throw HttpErrors.conflict("Not yet", "The shop is still starting.");
+            throw Refusals.conflict("Not yet", "The shop is still starting.");
         }
         return shop;
     }

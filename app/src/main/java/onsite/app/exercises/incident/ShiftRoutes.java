@@ -12,8 +12,8 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import onsite.app.exercises.incident.IncidentAttemptLog.Attempt;
 import onsite.app.platform.context.AppContext;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.web.FormParams;
-import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.app.platform.web.Routes;
 import onsite.incident.drill.ActionType;
@@ -110,7 +110,7 @@ record ShiftRoutes(Function<Context, DrillService> services) implements Routes {
     private void look(Context context, Function<SignalDetailBuilder, List<SignalDetail>> look) {
         DrillService drills = services.apply(context);
         OnCallActions onCall = onCall(drills, context)
-                .orElseThrow(() -> HttpErrors.conflict("The shop has stopped", "This shop isn't running anymore."));
+                .orElseThrow(() -> Refusals.conflict("The shop has stopped", "This shop isn't running anymore."));
         List<SignalDetail> parts = OnCallActions.asked(() -> look.apply(new SignalDetailBuilder(onCall)));
         parts.forEach(part ->
                 part.evidence().ifPresent(evidence -> onCall.running().shown().put(evidence.key(), evidence)));
@@ -166,7 +166,7 @@ record ShiftRoutes(Function<Context, DrillService> services) implements Routes {
         DrillService drills = services.apply(context);
         Attempt attempt = drills.attempt(drills.drill(context.pathParam("slug")), context.pathParam("id"));
         if (attempt.isConversation() || !attempt.has(ShiftEvent.Cause.class)) {
-            throw HttpErrors.conflict("Not yet", "Name the cause before you write the postmortem.");
+            throw Refusals.conflict("Not yet", "Name the cause before you write the postmortem.");
         }
         Map<String, String> fields =
                 FormParams.typed(context, List.of("cause", "response", "changes"), POSTMORTEM_CHARACTERS_MAX);
@@ -179,7 +179,7 @@ record ShiftRoutes(Function<Context, DrillService> services) implements Routes {
                 .map(ShiftEvent.Postmortem.class::cast)
                 .findFirst());
         if (seen != null && !seen.equals(stored) && !stored.equals(ShiftDebrief.version(Optional.of(postmortem)))) {
-            throw HttpErrors.conflict(
+            throw Refusals.conflict(
                     "Changed elsewhere",
                     "You changed this postmortem in another tab. Go back and reload the page to choose a version.");
         }

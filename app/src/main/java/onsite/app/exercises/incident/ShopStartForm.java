@@ -4,10 +4,11 @@ import io.javalin.http.Context;
 import io.javalin.http.HttpStatus;
 import java.util.Objects;
 import java.util.function.Supplier;
+import onsite.app.platform.refusal.RefusalException;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.store.PersonId;
 import onsite.app.platform.web.FormParams;
-import onsite.app.platform.web.HttpErrorException;
+import onsite.app.platform.web.ProblemDetail;
 import onsite.exercise.ExerciseId;
 
 /// Handles the form on the start page of a drill or a capacity exercise: starts a shop, or waits in line for one.
@@ -34,12 +35,12 @@ record ShopStartForm(ShopWaitingLine line, PersonId person, ExerciseId exercise)
     private void startOrWait(Context context, Supplier<RunningShopSession> start, Runnable showStartPage) {
         try {
             context.redirect(start.get().attempt().address(), HttpStatus.SEE_OTHER);
-        } catch (HttpErrorException e) {
+        } catch (RefusalException e) {
             if (!isWaiting()
                     || !Objects.requireNonNullElse(context.header("Accept"), "").contains("text/html")) {
                 throw e;
             }
-            context.status(e.problem().status());
+            context.status(ProblemDetail.of(e).status());
             showStartPage.run();
         }
     }

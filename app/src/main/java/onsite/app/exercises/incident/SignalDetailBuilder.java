@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import onsite.app.platform.web.HttpErrors;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.web.PlotArea;
 import onsite.exercise.text.HumanFormat;
 import onsite.incident.drill.FeatureFlag;
@@ -68,7 +68,7 @@ final class SignalDetailBuilder {
                         .filter(it -> it.evidence().key().equals(key))
                         .findFirst()
                         .map(SignalDetailBuilder::change))
-                .orElseThrow(() -> HttpErrors.notFound("No such signal", "The shop has no such signal."));
+                .orElseThrow(() -> Refusals.notFound("No such signal", "The shop has no such signal."));
     }
 
     static SignalDetail.Curve curve(OnCallShift shift, String reading, TimeSeriesChart chart) {

@@ -1,6 +1,5 @@
 package onsite.app.exercises.labs;
 
-import io.javalin.http.HttpStatus;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -9,6 +8,7 @@ import onsite.app.platform.editor.EditorRequest;
 import onsite.app.platform.editor.EditorView;
 import onsite.app.platform.editor.StageHints;
 import onsite.app.platform.practice.Recommendation;
+import onsite.app.platform.refusal.RefusalReason;
 import onsite.app.platform.report.GradedSubmission;
 import onsite.app.platform.report.Report;
 import onsite.app.platform.web.Html;
@@ -91,7 +91,7 @@ final class LabEditorAdapter implements EditorAdapter<Lab> {
     }
 
     @Override
-    public HttpStatus earlyHintStatus() {
-        return HttpStatus.NOT_FOUND;
+    public RefusalReason earlyHintRefusal() {
+        return RefusalReason.NOT_FOUND;
     }
 }

@@ -1,6 +1,5 @@
 package onsite.app.exercises.labs;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +21,7 @@ import onsite.app.platform.submissions.SharedProgramRunner;
 import onsite.app.platform.terminal.BadInputException;
 import onsite.app.platform.terminal.ExitCode;
 import onsite.app.platform.terminal.ProgressLine;
+import onsite.app.platform.text.Json;
 import onsite.app.platform.text.JudgementJson;
 import onsite.catalog.text.ErrorText;
 import onsite.exercise.Judgement;
@@ -115,7 +115,7 @@ public final class LabReplayCommand implements Callable<Integer> {
 
     private Earlier printed(Path saved) {
         try {
-            Judgement judgement = JudgementJson.read(new ObjectMapper().readTree(saved.toFile()));
+            Judgement judgement = JudgementJson.read(Json.MAPPER.readTree(saved.toFile()));
             return new Earlier(Optional.of(judgement), Optional.empty());
         } catch (IOException | IllegalArgumentException e) {
             throw new BadInputException(

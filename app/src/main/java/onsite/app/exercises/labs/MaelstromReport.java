@@ -1,11 +1,11 @@
 package onsite.app.exercises.labs;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Locale;
 import onsite.app.platform.terminal.Terminal;
+import onsite.app.platform.text.Json;
 import onsite.app.platform.text.TextLayout;
 import onsite.labs.maelstrom.RunReport;
 import onsite.labs.maelstrom.RunSettings;
@@ -19,7 +19,7 @@ record MaelstromReport(RunSettings settings, RunReport report) {
     private static final int LINE_WIDTH = 400;
 
     ObjectNode json() {
-        var mapper = new ObjectMapper();
+        var mapper = Json.MAPPER;
         RunVerdict conclusion = report.conclusion();
         ObjectNode json = mapper.createObjectNode();
         json.put("result", MaelstromOptions.name(conclusion.validity()));

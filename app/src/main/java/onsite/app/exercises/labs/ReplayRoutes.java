@@ -5,11 +5,11 @@ import io.javalin.http.Context;
 import io.javalin.http.HttpStatus;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.registry.ExerciseStage;
 import onsite.app.platform.store.StoredSubmission;
 import onsite.app.platform.store.SubmissionId;
-import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.JsonResponses;
 import onsite.app.platform.web.RequestBody;
 import onsite.app.platform.web.Routes;
@@ -33,7 +33,7 @@ record ReplayRoutes(AppContext app) implements Routes {
                 .named(ExerciseRegistry.LAB, context.pathParam("slug"))
                 .id();
         if (!ExerciseStage.whole(stored.submission().exercise()).equals(lab)) {
-            throw HttpErrors.notFound("No such submission", "This lab has no submission at this address.");
+            throw Refusals.notFound("No such submission", "This lab has no submission at this address.");
         }
         SubmissionId id = app.submissions().submit(user.person(), stored.submission(), story(stored));
         context.redirect(ExerciseRegistry.address(lab) + "/submissions/" + id, HttpStatus.SEE_OTHER);
@@ -45,7 +45,7 @@ record ReplayRoutes(AppContext app) implements Routes {
         ExerciseId exercise = stored.submission().exercise();
         TestScope story = story(stored);
         if (!fix.exercise().equals(exercise)) {
-            throw HttpErrors.unprocessable(
+            throw Refusals.invalid(
                     "Another exercise",
                     "That story is from another exercise or stage: "
                             + user.exercises().name(exercise)
@@ -61,7 +61,7 @@ record ReplayRoutes(AppContext app) implements Routes {
     private static TestScope story(StoredSubmission stored) {
         return stored.judgement()
                 .flatMap(LabReport::story)
-                .orElseThrow(() ->
-                        HttpErrors.conflict("No story", "Submission " + stored.id() + " has no story to replay."));
+                .orElseThrow(
+                        () -> Refusals.conflict("No story", "Submission " + stored.id() + " has no story to replay."));
     }
 }

@@ -1,7 +1,6 @@
 package onsite.app.exercises.linearizability;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
@@ -12,6 +11,7 @@ import java.util.concurrent.Callable;
 import onsite.app.platform.terminal.BadInputException;
 import onsite.app.platform.terminal.ExitCode;
 import onsite.app.platform.terminal.Terminal;
+import onsite.app.platform.text.Json;
 import onsite.app.platform.text.TextLayout;
 import onsite.linearizability.Linearizability;
 import onsite.linearizability.LinearizabilityResult;
@@ -96,9 +96,7 @@ public final class HistoryCheckCommand implements Callable<Integer> {
         LinearizabilityResult result = Linearizability.check(content.history(), chosen, budget);
         if (json) {
             terminal.out()
-                    .println(new ObjectMapper()
-                            .valueToTree(report(result, content))
-                            .toString());
+                    .println(Json.MAPPER.valueToTree(report(result, content)).toString());
         } else {
             print(result, chosen, content);
         }

@@ -2,13 +2,13 @@ package onsite.app.exercises.objectdesign;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import onsite.app.platform.report.ReportBlock;
 import onsite.app.platform.report.TerminalWriter;
+import onsite.app.platform.text.Json;
 import onsite.app.platform.web.HighlightedDiff;
 import onsite.exercise.Judgement.Failure;
 import onsite.exercise.Verdict;
@@ -33,7 +33,6 @@ public record FailingScenario(
         implements ReportBlock.Figure {
     private static final int STEPS_MAX = 40;
     private static final Pattern TIME = Pattern.compile("^([Dd]ay \\d+ )?(\\d\\d:\\d\\d )?");
-    private static final JsonMapper JSON = new JsonMapper();
 
     public FailingScenario {
         steps = List.copyOf(steps);
@@ -91,7 +90,7 @@ public record FailingScenario(
 
     private static JsonNode read(String json) {
         try {
-            return JSON.readTree(json);
+            return Json.MAPPER.readTree(json);
         } catch (JsonProcessingException e) {
             throw new IllegalArgumentException("not written by StageGrader: " + json, e);
         }

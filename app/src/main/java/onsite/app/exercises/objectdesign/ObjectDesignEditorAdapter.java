@@ -1,12 +1,12 @@
 package onsite.app.exercises.objectdesign;
 
-import io.javalin.http.HttpStatus;
 import java.util.List;
 import java.util.Optional;
 import onsite.app.platform.editor.EditorAdapter;
 import onsite.app.platform.editor.EditorRequest;
 import onsite.app.platform.editor.EditorView;
 import onsite.app.platform.editor.StageHints;
+import onsite.app.platform.refusal.RefusalReason;
 import onsite.app.platform.report.GradedSubmission;
 import onsite.app.platform.report.Report;
 import onsite.app.platform.submissions.InitialEditorCode;
@@ -96,7 +96,7 @@ final class ObjectDesignEditorAdapter implements EditorAdapter<ObjectDesign> {
     }
 
     @Override
-    public HttpStatus earlyHintStatus() {
-        return HttpStatus.NOT_FOUND;
+    public RefusalReason earlyHintRefusal() {
+        return RefusalReason.NOT_FOUND;
     }
 }

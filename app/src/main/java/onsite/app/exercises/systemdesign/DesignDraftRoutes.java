@@ -6,11 +6,11 @@ import io.javalin.http.Context;
 import java.util.List;
 import java.util.Map;
 import onsite.app.platform.context.AppContext;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.session.Session;
 import onsite.app.platform.session.SessionRunner;
 import onsite.app.platform.store.DraftKey;
 import onsite.app.platform.submissions.DraftRequestHandler;
-import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.RequestBody;
 import onsite.app.platform.whiteboard.DiagramFormEdits;
 import onsite.systemdesign.DesignEvent;
@@ -34,7 +34,7 @@ record DesignDraftRoutes(AppContext app, SessionRunner<DesignEvent, DesignSessio
     private static DraftKey.OfText key(Context context, DesignDrafts drafts) {
         String field = context.pathParam("field");
         if (!drafts.has(field)) {
-            throw HttpErrors.notFound("No such field", "This interview has no such field.");
+            throw Refusals.notFound("No such field", "This interview has no such field.");
         }
         return drafts.key(field);
     }
@@ -61,7 +61,7 @@ record DesignDraftRoutes(AppContext app, SessionRunner<DesignEvent, DesignSessio
     private Session<DesignEvent, DesignSession> unfinished(Context context) {
         Session<DesignEvent, DesignSession> session = runner.load(context);
         if (session.state().isOver()) {
-            throw HttpErrors.conflict("The interview is over", "You can't change an interview after it's over.");
+            throw Refusals.conflict("The interview is over", "You can't change an interview after it's over.");
         }
         return session;
     }

@@ -14,11 +14,11 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import onsite.app.platform.context.AppContext;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.session.Session;
 import onsite.app.platform.session.SessionRunner;
 import onsite.app.platform.store.SerialTaskRunner;
 import onsite.app.platform.web.FormParams;
-import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.whiteboard.DiagramFormEdits;
 import onsite.app.platform.whiteboard.DiagramFormEdits.Edited;
 import onsite.exercise.KebabCaseEnum;
@@ -82,7 +82,7 @@ record DesignInterviewActions(AppContext app, SerialTaskRunner simulations) {
         try {
             edited = edit.apply(session.state().board());
         } catch (IllegalArgumentException e) {
-            throw HttpErrors.unprocessable("Not changed", String.valueOf(e.getMessage()));
+            throw Refusals.invalid("Not changed", String.valueOf(e.getMessage()));
         }
         draw(session, edited.text());
         return edited.at().isEmpty() ? "" : "?at=" + URLEncoder.encode(edited.at(), StandardCharsets.UTF_8);
@@ -120,7 +120,7 @@ record DesignInterviewActions(AppContext app, SerialTaskRunner simulations) {
         String text = FormParams.text(context, "text", WORDS_MAX);
         quiz.open().filter(it -> it.id().equals(id)).ifPresent(open -> {
             if (!text.equals(WalkthroughQuiz.UNSURE) && !quiz.choices(open).contains(text)) {
-                throw HttpErrors.unprocessable("No such answer", "Choose one of the answers on the page.");
+                throw Refusals.invalid("No such answer", "Choose one of the answers on the page.");
             }
             session.append(new DesignEvent.Choose(id, text, text.equals(open.right())));
         });
@@ -129,7 +129,7 @@ record DesignInterviewActions(AppContext app, SerialTaskRunner simulations) {
     /// Moves to another step. An invalid design stays in the editor, which shows the errors.
     private void go(Context context, Session<DesignEvent, DesignSession> session) {
         DesignPhase step = KebabCaseEnum.of(DesignPhase.class, FormParams.text(context, "step", 20))
-                .orElseThrow(() -> HttpErrors.unprocessable("No such step", "Choose a step."));
+                .orElseThrow(() -> Refusals.invalid("No such step", "Choose a step."));
         Optional<Session<DesignEvent, DesignSession>> ready =
                 step == DesignPhase.DEEP_DIVE && session.state().step() == DesignPhase.DESIGN
                         ? run(session, Optional.empty(), Map.of())
@@ -142,8 +142,7 @@ record DesignInterviewActions(AppContext app, SerialTaskRunner simulations) {
         DeepDiveQuestion dive = session.state()
                 .current()
                 .filter(each -> each.event().isPresent())
-                .orElseThrow(
-                        () -> HttpErrors.unprocessable("Nothing to run", "This question has no simulation to run."));
+                .orElseThrow(() -> Refusals.invalid("Nothing to run", "This question has no simulation to run."));
         var fields = new HashMap<String, String>();
         for (DeepDiveQuestion.Prediction each : dive.predict()) {
             fields.put(each.measure().id(), text(context, each.measure().id()).strip());

@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import onsite.app.platform.context.AppContext;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.session.Session;
 import onsite.app.platform.session.SessionRunner;
 import onsite.app.platform.store.SerialTaskRunner;
 import onsite.app.platform.web.FormParams;
-import onsite.app.platform.web.HttpErrors;
 import onsite.coach.session.TimedEvent;
 import onsite.interviewer.Line;
 import onsite.systemdesign.DesignEvent;
@@ -70,7 +70,7 @@ record DesignMessageRoutes(AppContext app, SerialTaskRunner simulations) {
                         || event instanceof DesignEvent.Run
                         || event instanceof DesignEvent.Choose);
         if (movedOn || latest.isEmpty() || !line.equals(String.valueOf(latest.getAsInt()))) {
-            throw HttpErrors.conflict("Too late", "You can only correct your latest message. Send it again instead.");
+            throw Refusals.conflict("Too late", "You can only correct your latest message. Send it again instead.");
         }
     }
 

@@ -1,7 +1,6 @@
 package onsite.app.exercises.systemdesign;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.util.List;
@@ -25,6 +24,7 @@ import onsite.app.platform.session.SessionType.StartPage;
 import onsite.app.platform.store.JournalEntryKind;
 import onsite.app.platform.store.SerialTaskRunner;
 import onsite.app.platform.store.SessionId;
+import onsite.app.platform.text.Json;
 import onsite.app.platform.text.RecordJson;
 import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.PageLayout.Section;
@@ -49,19 +49,18 @@ import onsite.systemdesign.SimulationOutcome;
 record DesignSessionType(AppContext app, Function<Slug, DesignInterview> interviews, SerialTaskRunner simulations)
         implements SessionType<DesignEvent, DesignSession> {
     /// Unlike `RecordJson`, it accepts infinite and missing numbers, which stored outcomes can have.
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private static final EventCodec<DesignEvent> CODEC = EventCodec.of(DesignEvent.class, "do")
             .with(
                     SimulationOutcome.class,
                     DesignSessionType::outcome,
-                    outcome -> JSON.valueToTree(outcome).toString())
+                    outcome -> Json.MAPPER.valueToTree(outcome).toString())
             .withJson(Topic.class)
             .upgrading(fields -> TopicEncoding.inDesign(fields, RecordJson::write));
 
     private static SimulationOutcome outcome(String json) {
         try {
-            return JSON.readValue(json, SimulationOutcome.class);
+            return Json.MAPPER.readValue(json, SimulationOutcome.class);
         } catch (JsonProcessingException e) {
             throw new IllegalArgumentException(e);
         }

@@ -1,7 +1,6 @@
 package onsite.app.exercises.systemdesign;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -12,6 +11,7 @@ import onsite.app.platform.terminal.BadInputException;
 import onsite.app.platform.terminal.ExitCode;
 import onsite.app.platform.terminal.ProgressLine;
 import onsite.app.platform.terminal.Terminal;
+import onsite.app.platform.text.Json;
 import onsite.app.platform.text.SizeLimit;
 import onsite.app.platform.text.TextFileDecoder;
 import onsite.catalog.Diagnostic;
@@ -61,7 +61,7 @@ public final class SimulateCommand implements Callable<Integer> {
             }
         }
         if (json) {
-            terminal.out().println(new ObjectMapper().writeValueAsString(SimulationJson.of(run, remedy)));
+            terminal.out().println(Json.MAPPER.writeValueAsString(SimulationJson.of(run, remedy)));
         } else {
             SimulationTerminalFormatter.of(run, terminal.paint()).forEach(terminal.out()::println);
             if (explain && !run.meetsObjectives()) {

@@ -10,9 +10,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import onsite.app.platform.context.AppContext;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.store.SerialTaskRunner;
 import onsite.app.platform.web.FormParams;
-import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.PageDraft;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.app.platform.web.Routes;
@@ -232,7 +232,7 @@ record SimulatorRoutes(AppContext app, SerialTaskRunner simulations) implements 
 
     private String example(String name) {
         if (!examples().contains(name)) {
-            throw HttpErrors.notFound("No such example", "Choose an example on the simulator's page.");
+            throw Refusals.notFound("No such example", "Choose an example on the simulator's page.");
         }
         try {
             return UntrustedFolder.open(app.content().root()).folder(EXAMPLES).read(name + YAML);

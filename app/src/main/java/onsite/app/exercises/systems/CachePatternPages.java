@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import onsite.app.platform.context.AppContext;
-import onsite.app.platform.web.HttpErrorException;
-import onsite.app.platform.web.HttpErrors;
+import onsite.app.platform.refusal.RefusalException;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.app.platform.web.RouteAccess;
 import onsite.app.platform.web.Routes;
@@ -66,7 +66,7 @@ public record CachePatternPages(AppContext app, LiveSystemRegistry systems) impl
         try {
             cache = systems.startWithoutLoad(
                     SystemGuide.find(CachePattern.SYSTEM).orElseThrow());
-        } catch (HttpErrorException e) {
+        } catch (RefusalException e) {
             return PatternResult.notChecked(String.valueOf(e.getMessage()));
         } catch (RunningSystem.StartFailed e) {
             return PatternResult.notChecked(
@@ -95,6 +95,6 @@ public record CachePatternPages(AppContext app, LiveSystemRegistry systems) impl
     private static CachePattern pattern(Context context) {
         return CachePattern.find(context.pathParam("pattern"))
                 .orElseThrow(
-                        () -> HttpErrors.notFound("No such exercise", "The distributed cache's page lists them all."));
+                        () -> Refusals.notFound("No such exercise", "The distributed cache's page lists them all."));
     }
 }

@@ -3,8 +3,8 @@ package onsite.app.exercises.systems;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
-import onsite.app.platform.web.HttpErrorException;
-import onsite.app.platform.web.HttpErrors;
+import onsite.app.platform.refusal.RefusalException;
+import onsite.app.platform.refusal.Refusals;
 import onsite.systems.run.LaunchOptions;
 import onsite.systems.run.RunningSystem;
 import onsite.systems.run.SystemGuide;
@@ -40,7 +40,7 @@ public final class LiveSystemRegistry implements AutoCloseable {
 
     /// Returns once all servers are ready, and puts load on them.
     ///
-    /// @throws HttpErrorException if another system runs
+    /// @throws RefusalException if another system runs
     synchronized void start(SystemGuide guide) throws IOException, RunningSystem.StartFailed {
         LiveSystem system = startWithoutLoad(guide);
         if (system.isSpare()) {
@@ -50,14 +50,14 @@ public final class LiveSystemRegistry implements AutoCloseable {
 
     /// Returns once all servers are ready. If this system runs already, it stays as it is.
     ///
-    /// @throws HttpErrorException if another system runs
+    /// @throws RefusalException if another system runs
     synchronized LiveSystem startWithoutLoad(SystemGuide guide) throws IOException, RunningSystem.StartFailed {
         if (current(guide.slug()).isPresent()) {
             return current.orElseThrow();
         }
         Optional<LiveSystem> other = inUse();
         if (other.isPresent()) {
-            throw HttpErrors.conflict(
+            throw Refusals.conflict(
                     "Another system is running",
                     "Stop the " + other.get().guide().name() + " first.");
         }

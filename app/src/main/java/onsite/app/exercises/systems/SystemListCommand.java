@@ -1,8 +1,8 @@
 package onsite.app.exercises.systems;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import onsite.app.platform.command.CommandContext;
+import onsite.app.platform.text.Json;
 import onsite.systems.run.SystemGuide;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -33,7 +33,7 @@ public final class SystemListCommand implements Runnable {
     }
 
     private static ObjectNode everything() {
-        var mapper = new ObjectMapper();
+        var mapper = Json.MAPPER;
         ObjectNode object = mapper.createObjectNode();
         var systems = object.putArray("systems");
         for (SystemGuide system : SystemGuide.all()) {

@@ -11,11 +11,12 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
+import onsite.app.platform.refusal.RefusalException;
+import onsite.app.platform.refusal.RefusalReason;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.registry.RunnableSystemListing;
 import onsite.app.platform.web.FormParams;
-import onsite.app.platform.web.HttpErrorException;
-import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.app.platform.web.RouteAccess;
 import onsite.app.platform.web.Routes;
@@ -88,8 +89,8 @@ public record SystemPages(AppContext app, LiveSystemRegistry systems) implements
         }
     }
 
-    private static HttpErrorException failed(RunningSystem.StartFailed e) {
-        return new HttpErrorException(500, "A server didn't start", e.getMessage() + " Try again.");
+    private static RefusalException failed(RunningSystem.StartFailed e) {
+        return new RefusalException(RefusalReason.BROKEN, "A server didn't start", e.getMessage() + " Try again.");
     }
 
     private void stop(Context context) {
@@ -102,8 +103,7 @@ public record SystemPages(AppContext app, LiveSystemRegistry systems) implements
     private void load(Context context) {
         int rate = FormParams.integer(context, "rate");
         if (rate < 0 || rate > LiveSystemView.RATE_MAX) {
-            throw HttpErrors.unprocessable(
-                    "Too much load", "Choose 0 to " + LiveSystemView.RATE_MAX + " requests a second.");
+            throw Refusals.invalid("Too much load", "Choose 0 to " + LiveSystemView.RATE_MAX + " requests a second.");
         }
         running(context).rate(rate);
         back(context);
@@ -114,7 +114,7 @@ public record SystemPages(AppContext app, LiveSystemRegistry systems) implements
         String number = context.pathParam("number");
         var faults = system.guide().faults();
         if (!number.matches("\\d") || Integer.parseInt(number) >= faults.size()) {
-            throw HttpErrors.notFound("No such switch", "This system has no switch " + number + ".");
+            throw Refusals.notFound("No such switch", "This system has no switch " + number + ".");
         }
         change(
                 context,
@@ -128,7 +128,7 @@ public record SystemPages(AppContext app, LiveSystemRegistry systems) implements
         if (!number.matches("\\d")
                 || Integer.parseInt(number) >= all.size()
                 || all.get(Integer.parseInt(number)).setup().isEmpty()) {
-            throw HttpErrors.notFound("No such experiment", "The page can't run experiment " + number + ".");
+            throw Refusals.notFound("No such experiment", "The page can't run experiment " + number + ".");
         }
         change(context, () -> system.tryExperiment(Integer.parseInt(number)));
     }
@@ -185,13 +185,13 @@ public record SystemPages(AppContext app, LiveSystemRegistry systems) implements
         SystemGuide guide = guide(context);
         return systems.current(guide.slug())
                 .orElseThrow(() ->
-                        HttpErrors.conflict("Not running", "The " + guide.name() + " has stopped. Start it first."));
+                        Refusals.conflict("Not running", "The " + guide.name() + " has stopped. Start it first."));
     }
 
     private static SystemGuide guide(Context context) {
         return SystemGuide.find(context.pathParam("slug"))
                 .orElseThrow(
-                        () -> HttpErrors.notFound("No such system", "The Systems page lists everything you can run."));
+                        () -> Refusals.notFound("No such system", "The Systems page lists everything you can run."));
     }
 
     private static void back(Context context) {

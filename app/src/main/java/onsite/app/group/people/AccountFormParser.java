@@ -4,11 +4,11 @@ import io.javalin.http.Context;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import onsite.app.platform.refusal.RefusalException;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.store.AuthTokenStore;
 import onsite.app.platform.web.Form;
 import onsite.app.platform.web.FormParams;
-import onsite.app.platform.web.HttpErrorException;
-import onsite.app.platform.web.HttpErrors;
 
 /// Parses and sanitizes the fields of account forms.
 final class AccountFormParser {
@@ -71,10 +71,10 @@ final class AccountFormParser {
 
     /// Validates the secret at the end of a link.
     ///
-    /// @throws HttpErrorException if it's malformed
+    /// @throws RefusalException if it's malformed
     static String whole(String secret) {
         if (!AuthTokenStore.isWellFormed(secret)) {
-            throw HttpErrors.notFound(
+            throw Refusals.notFound(
                     "This link is broken",
                     "Part of it is missing, or something was added. Copy it again from the message that you got.");
         }

@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import onsite.app.platform.context.AppContext;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.store.AuthToken;
 import onsite.app.platform.store.Member;
 import onsite.app.platform.web.Form;
 import onsite.app.platform.web.FormParams;
-import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.app.platform.web.RequestIdentity;
 import onsite.app.platform.web.Routes;
@@ -118,7 +118,7 @@ public record AccountPages(AppContext app, AuthService auth) implements Routes {
         String note = AccountFormParser.line(
                 FormParams.text(context, "note", AccountFormParser.NAME_MAX), AccountFormParser.NAME_MAX);
         if (tokens(context).size() >= TOKENS_MAX) {
-            throw HttpErrors.conflict("Too many tokens", "You have " + TOKENS_MAX + " tokens. Withdraw one first.");
+            throw Refusals.conflict("Too many tokens", "You have " + TOKENS_MAX + " tokens. Withdraw one first.");
         }
         String token = app.store()
                 .authTokens()

@@ -12,13 +12,13 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.store.AuthToken;
 import onsite.app.platform.store.Member;
 import onsite.app.platform.store.MemberStore;
 import onsite.app.platform.store.Role;
 import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.GroupInfo;
-import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.RequestIdentity;
 import onsite.app.platform.web.RouteAccess;
 import onsite.app.platform.web.Routes;
@@ -126,17 +126,17 @@ record AuthFilter(GroupInfo group, MemberStore members, Clock clock) implements 
         }
         Role role = RequestIdentity.of(context).signedIn().role();
         if (token(context).isPresent() && context.path().matches(ACCOUNTS)) {
-            throw HttpErrors.forbidden("Tokens can't do this", "To manage accounts, sign in with a browser.");
+            throw Refusals.forbidden("Tokens can't do this", "To manage accounts, sign in with a browser.");
         }
         if (access.contains(RouteAccess.OWN_COMPUTER)) {
-            throw HttpErrors.forbidden(
+            throw Refusals.forbidden(
                     "Not on a group's server", "This only works when you run Onsite on your own computer.");
         }
         if (access.contains(RouteAccess.ADMINISTRATOR) && !role.includes(Role.ADMINISTRATOR)) {
-            throw HttpErrors.forbidden("For administrators", "Only an administrator can do this.");
+            throw Refusals.forbidden("For administrators", "Only an administrator can do this.");
         }
         if (access.contains(RouteAccess.TEACHER) && !role.includes(Role.TEACHER)) {
-            throw HttpErrors.forbidden("For teachers", "Only a teacher can do this.");
+            throw Refusals.forbidden("For teachers", "Only a teacher can do this.");
         }
     }
 }

@@ -2,6 +2,8 @@ package onsite.app.group.people;
 
 import java.time.Clock;
 import java.util.Optional;
+import onsite.app.platform.refusal.RefusalException;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.store.AuthToken;
 import onsite.app.platform.store.GroupScope;
 import onsite.app.platform.store.LoginRateLimiter;
@@ -9,8 +11,6 @@ import onsite.app.platform.store.Member;
 import onsite.app.platform.store.PersonId;
 import onsite.app.platform.store.Store;
 import onsite.app.platform.web.Form;
-import onsite.app.platform.web.HttpErrorException;
-import onsite.app.platform.web.HttpErrors;
 
 /// Authenticates members and manages their passwords. Each sign-in method returns the secret for the session cookie.
 ///
@@ -53,14 +53,14 @@ final class AuthService {
 
     /// Empty if the email or the password is wrong.
     ///
-    /// @throws HttpErrorException after too many attempts, even if this one is right
+    /// @throws RefusalException after too many attempts, even if this one is right
     Optional<String> signIn(String email, String password) {
         Optional<PersonId> person = store.members().withEmail(email).map(Member::person);
         Optional<String> hash = person.flatMap(store.members()::password);
         boolean right = passwords.matches(password, hash);
         return store.callInTransaction(GroupScope.ACCOUNTS, () -> {
             if (!store.loginRateLimiter().allow(email, clock.instant())) {
-                throw HttpErrors.tooMany(
+                throw Refusals.tooMany(
                         "Too many attempts",
                         "Somebody has tried too many passwords for this email. Wait %d minutes, or ask an administrator for a link to reset it."
                                 .formatted(LoginRateLimiter.WINDOW.toMinutes()));
@@ -76,7 +76,7 @@ final class AuthService {
 
     /// Signs in an existing member, who uses an invitation only if it's to a class, or else accepts the invitation.
     ///
-    /// @throws HttpErrorException if there's neither an account nor an invitation
+    /// @throws RefusalException if there's neither an account nor an invitation
     String signIn(OidcProvider.Identity identity, Optional<String> invitation) {
         return store.callInTransaction(GroupScope.ACCOUNTS, () -> {
             Optional<Member> known = store.members().withOidcSubject(identity.issuer(), identity.subject());
@@ -87,7 +87,7 @@ final class AuthService {
 
     private Member join(OidcProvider.Identity identity, Optional<String> invitation) {
         if (invitation.isEmpty()) {
-            throw HttpErrors.forbidden(
+            throw Refusals.forbidden(
                     "You aren't a member yet",
                     "Ask your teacher or administrator for an invitation, and open its link.");
         }
@@ -136,7 +136,7 @@ final class AuthService {
         });
     }
 
-    /// @throws HttpErrorException if the link doesn't work
+    /// @throws RefusalException if the link doesn't work
     Member resetting(String link) {
         return holder(AuthToken.Kind.RESET, AccountFormParser.whole(link));
     }
@@ -159,7 +159,7 @@ final class AuthService {
     private Member holder(AuthToken.Kind kind, String secret) {
         return store.members()
                 .holding(kind, secret, clock.instant())
-                .orElseThrow(() -> HttpErrors.notFound(
+                .orElseThrow(() -> Refusals.notFound(
                         "This link no longer works",
                         "It was used or replaced by a newer one, or it's more than %d days old. Ask an administrator for a new one."
                                 .formatted(AuthToken.Kind.RESET.life().toDays())));
@@ -167,7 +167,7 @@ final class AuthService {
 
     private static String email(Member member) {
         return member.email()
-                .orElseThrow(() -> HttpErrors.conflict(
+                .orElseThrow(() -> Refusals.conflict(
                         "No password",
                         "This account signs in through your group's provider, so it has no password here."));
     }

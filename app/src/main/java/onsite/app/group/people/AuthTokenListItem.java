@@ -3,8 +3,8 @@ package onsite.app.group.people;
 import io.javalin.http.Context;
 import java.util.List;
 import onsite.app.platform.context.AppContext;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.store.AuthToken;
-import onsite.app.platform.web.HttpErrors;
 
 /// A row in a list of revocable tokens or invitations.
 public record AuthTokenListItem(long n, String note, String role, String until) {
@@ -23,6 +23,6 @@ public record AuthTokenListItem(long n, String note, String role, String until) 
         return among.stream()
                 .filter(ticket -> String.valueOf(ticket.n()).equals(context.pathParam("n")))
                 .findFirst()
-                .orElseThrow(() -> HttpErrors.notFound("Already gone", "It was used or withdrawn, or has expired."));
+                .orElseThrow(() -> Refusals.notFound("Already gone", "It was used or withdrawn, or has expired."));
     }
 }

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import onsite.app.platform.context.AppContext;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.store.AuthToken;
 import onsite.app.platform.store.Classroom;
 import onsite.app.platform.store.ClassroomStore;
@@ -17,7 +18,6 @@ import onsite.app.platform.store.Member;
 import onsite.app.platform.store.Role;
 import onsite.app.platform.web.Form;
 import onsite.app.platform.web.FormParams;
-import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.app.platform.web.RequestIdentity;
 import onsite.app.platform.web.RouteAccess;
@@ -70,7 +70,7 @@ public final class ClassroomPages implements Routes {
     private Classroom classroom(Context context) {
         return classrooms
                 .find(context.pathParam("n"))
-                .orElseThrow(() -> HttpErrors.notFound("No such class", "This class doesn't exist anymore."));
+                .orElseThrow(() -> Refusals.notFound("No such class", "This class doesn't exist anymore."));
     }
 
     private List<Member> students() {
@@ -141,7 +141,7 @@ public final class ClassroomPages implements Routes {
     private void delete(Context context) {
         Classroom classroom = classroom(context);
         if (!FormParams.field(context, "confirmation").equalsIgnoreCase(classroom.name())) {
-            throw HttpErrors.unprocessable(
+            throw Refusals.invalid(
                     "Nothing was deleted", "To delete this class, type its name: " + classroom.name() + ".");
         }
         classrooms.remove(classroom.n());

@@ -6,7 +6,7 @@ import io.javalin.http.HandlerType;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import onsite.app.platform.web.HttpErrors;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.web.RequestIdentity;
 import onsite.app.platform.web.Routes;
 
@@ -52,7 +52,7 @@ final class ConcurrentRequestLimiter implements Routes {
         var key = new Key(who, form ? Sort.FORM : Sort.OTHER);
         context.attribute(ATTRIBUTE, key);
         if (open.merge(key, 1, Integer::sum) > key.sort().most) {
-            throw HttpErrors.tooMany(
+            throw Refusals.tooMany(
                     "Too many requests",
                     "Onsite is still working on your earlier requests, and takes " + key.sort().most
                             + " at once. Try again in a moment.");

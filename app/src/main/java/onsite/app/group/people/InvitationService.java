@@ -4,6 +4,8 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import onsite.app.platform.refusal.RefusalException;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.store.AuthToken;
 import onsite.app.platform.store.Classroom;
 import onsite.app.platform.store.ClassroomStore;
@@ -11,8 +13,6 @@ import onsite.app.platform.store.GroupScope;
 import onsite.app.platform.store.Member;
 import onsite.app.platform.store.Role;
 import onsite.app.platform.store.Store;
-import onsite.app.platform.web.HttpErrorException;
-import onsite.app.platform.web.HttpErrors;
 
 /// Issues and accepts invitations, the only way to an account. Each is single-use; viewing it doesn't consume it.
 public record InvitationService(Store store, Clock clock) {
@@ -75,10 +75,10 @@ public record InvitationService(Store store, Clock clock) {
         return store.authTokens().find(AuthToken.Kind.INVITATION, secret, clock.instant());
     }
 
-    /// @throws HttpErrorException if it's malformed, used, revoked or expired
+    /// @throws RefusalException if it's malformed, used, revoked or expired
     AuthToken open(String secret) {
         return find(AccountFormParser.whole(secret))
-                .orElseThrow(() -> HttpErrors.notFound(
+                .orElseThrow(() -> Refusals.notFound(
                         "This invitation no longer works",
                         "It was used or withdrawn, or it's more than %d days old. If you've joined already, sign in. Otherwise, ask for a new one."
                                 .formatted(AuthToken.Kind.INVITATION.life().toDays())));

@@ -4,13 +4,13 @@ import java.text.Collator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.store.AuthToken;
 import onsite.app.platform.store.GroupScope;
 import onsite.app.platform.store.Member;
 import onsite.app.platform.store.Role;
 import onsite.app.platform.store.Store;
 import onsite.app.platform.web.Form;
-import onsite.app.platform.web.HttpErrors;
 
 /// Changes names and roles, and removes members, ensuring that at least one administrator remains.
 record MemberAdministration(Store store) {
@@ -49,7 +49,7 @@ record MemberAdministration(Store store) {
         Collator letters = Collator.getInstance(Locale.US);
         letters.setStrength(Collator.PRIMARY); // not every keyboard has an í
         if (confirmation.isBlank() || !letters.equals(confirmation, member.name())) {
-            throw HttpErrors.unprocessable(
+            throw Refusals.invalid(
                     "Nothing was deleted", "To delete this account, type its name: " + member.name() + ".");
         }
         store.inTransaction(GroupScope.EVERYTHING, () -> {
@@ -70,7 +70,7 @@ record MemberAdministration(Store store) {
     private void requireAdministrator(Member changed) {
         if (changed.role() == Role.ADMINISTRATOR
                 && store.members().all().stream().noneMatch(member -> member.role() == Role.ADMINISTRATOR)) {
-            throw HttpErrors.conflict("The last administrator", "Make somebody else an administrator first.");
+            throw Refusals.conflict("The last administrator", "Make somebody else an administrator first.");
         }
     }
 }

@@ -8,13 +8,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import onsite.app.platform.context.AppContext;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.store.GroupScope;
 import onsite.app.platform.store.Member;
 import onsite.app.platform.store.PersonId;
 import onsite.app.platform.store.Role;
 import onsite.app.platform.web.Form;
 import onsite.app.platform.web.FormParams;
-import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.app.platform.web.RequestIdentity;
 import onsite.app.platform.web.RouteAccess;
@@ -70,7 +70,7 @@ public final class MemberPages implements Routes {
         Member sender = RequestIdentity.of(context).signedIn();
         Role role = FormParams.field(context, "role").isEmpty() ? Role.MEMBER : role(context);
         if (role != Role.MEMBER && sender.role() != Role.ADMINISTRATOR) {
-            throw HttpErrors.forbidden(
+            throw Refusals.forbidden(
                     "For administrators", "Only an administrator can invite teachers and administrators.");
         }
         var form = new Form(Map.of("names", FormParams.field(context, "names"), "role", role.id()));
@@ -110,15 +110,14 @@ public final class MemberPages implements Routes {
 
     private static Role role(Context context) {
         return Role.of(FormParams.field(context, "role"))
-                .orElseThrow(
-                        () -> HttpErrors.unprocessable("No such role", "Choose member, teacher or administrator."));
+                .orElseThrow(() -> Refusals.invalid("No such role", "Choose member, teacher or administrator."));
     }
 
     private Member member(Context context) {
         return Optional.of(context.pathParam("n"))
                 .filter(n -> n.matches("\\d{1,18}"))
                 .flatMap(n -> app.store().members().find(new PersonId(Long.parseLong(n))))
-                .orElseThrow(() -> HttpErrors.notFound("No such member", "No member has this ID."));
+                .orElseThrow(() -> Refusals.notFound("No such member", "No member has this ID."));
     }
 
     private void show(Context context, String link) {

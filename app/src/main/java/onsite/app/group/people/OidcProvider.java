@@ -43,9 +43,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import onsite.app.platform.outbound.EnvironmentProxySelector;
+import onsite.app.platform.refusal.RefusalException;
+import onsite.app.platform.refusal.RefusalReason;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.terminal.BadInputException;
-import onsite.app.platform.web.HttpErrorException;
-import onsite.app.platform.web.HttpErrors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -222,9 +223,9 @@ public final class OidcProvider {
     }
 
     /// For a callback without a code.
-    HttpErrorException refused(String error, String description) {
+    RefusalException refused(String error, String description) {
         logFailure("it sent no code: " + error + " " + description);
-        return HttpErrors.forbidden(
+        return Refusals.forbidden(
                 "You aren't signed in",
                 "Signing in with %s was canceled or refused. If you didn't cancel it, tell your administrator: the server's log has the reason."
                         .formatted(name));
@@ -235,14 +236,14 @@ public final class OidcProvider {
         log.warn("signing in through {} failed: {}", issuer, AccountFormParser.line(reason, REASON_MAX));
     }
 
-    private HttpErrorException failed(Exception e) {
+    private RefusalException failed(Exception e) {
         Optional<String> proxy = e instanceof IOException
                 ? EnvironmentProxySelector.explainFailure(URI.create(issuer.getValue()))
                 : Optional.empty();
         logFailure(proxy.map(sentence -> sentence + " ").orElse("")
                 + (e instanceof GeneralException ? e.getMessage() : e));
-        return new HttpErrorException(
-                502,
+        return new RefusalException(
+                RefusalReason.OTHER_SERVER_FAILED,
                 "Signing in didn't work",
                 "Onsite couldn't confirm who you are with %s. Try again, or tell your administrator: the server's log has the reason."
                         .formatted(name));

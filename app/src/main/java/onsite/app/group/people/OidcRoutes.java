@@ -6,7 +6,7 @@ import io.javalin.http.HttpStatus;
 import java.net.URI;
 import java.util.Objects;
 import java.util.Optional;
-import onsite.app.platform.web.HttpErrors;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.web.RequestIdentity;
 import onsite.app.platform.web.RouteAccess;
 import onsite.app.platform.web.Routes;
@@ -25,7 +25,7 @@ record OidcRoutes(Optional<OidcProvider> configured, AuthService credentials) im
 
     private OidcProvider provider() {
         return configured.orElseThrow(
-                () -> HttpErrors.notFound("No single sign-on", "This group signs in with passwords."));
+                () -> Refusals.notFound("No single sign-on", "This group signs in with passwords."));
     }
 
     private void leave(Context context) {
@@ -43,7 +43,7 @@ record OidcRoutes(Optional<OidcProvider> configured, AuthService credentials) im
                 .read(context)
                 .flatMap(OidcProvider.Attempt::of)
                 .filter(it -> it.state().getValue().equals(query(context, "state")))
-                .orElseThrow(() -> HttpErrors.badRequest(
+                .orElseThrow(() -> Refusals.malformed(
                         "Please start over", "This sign-in took too long, or didn't begin in this browser."));
         AuthCookie.PROVIDER.clear(context);
         String code = query(context, "code");

@@ -9,7 +9,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import onsite.app.platform.web.HttpErrors;
+import onsite.app.platform.refusal.Refusals;
 
 /// Hashes and checks passwords with Argon2id. Thread-safe.
 final class PasswordHasher {
@@ -76,6 +76,6 @@ final class PasswordHasher {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        throw HttpErrors.unavailable("Server busy", "Too many people are signing in. Try again in a moment.");
+        throw Refusals.unavailable("Server busy", "Too many people are signing in. Try again in a moment.");
     }
 }

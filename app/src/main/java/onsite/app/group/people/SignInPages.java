@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import onsite.app.platform.context.AppContext;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.store.AuthToken;
 import onsite.app.platform.store.AuthTokenStore;
 import onsite.app.platform.store.Classroom;
@@ -14,7 +15,6 @@ import onsite.app.platform.store.ClassroomStore;
 import onsite.app.platform.store.Member;
 import onsite.app.platform.web.Form;
 import onsite.app.platform.web.FormParams;
-import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.app.platform.web.RequestIdentity;
 import onsite.app.platform.web.RouteAccess;
@@ -109,7 +109,7 @@ public final class SignInPages implements Routes {
         if (member.isPresent()
                 && AuthTokenStore.isWellFormed(secret)
                 && invitations.find(secret).isEmpty()) {
-            throw HttpErrors.notFound(
+            throw Refusals.notFound(
                     "You've already joined",
                     "You're signed in as %s. This invitation no longer works, and you don't need it."
                             .formatted(member.get().name()));

@@ -8,6 +8,8 @@ import java.util.Optional;
 import java.util.TreeSet;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
+import onsite.app.platform.refusal.RefusalException;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.store.Assignment;
 import onsite.app.platform.store.JournalEntries;
 import onsite.app.platform.store.Member;
@@ -16,8 +18,6 @@ import onsite.app.platform.store.Role;
 import onsite.app.platform.store.StoredInterviewTarget;
 import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.Html;
-import onsite.app.platform.web.HttpErrorException;
-import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.app.platform.web.RequestIdentity;
 import onsite.app.platform.web.Routes;
@@ -85,7 +85,7 @@ public final class AssignmentPages implements Routes {
         return switch (FormParams.field(context, "share")) {
             case "yes" -> true;
             case "no" -> false;
-            default -> throw HttpErrors.unprocessable("No answer", "The field 'share' must be yes or no.");
+            default -> throw Refusals.invalid("No answer", "The field 'share' must be yes or no.");
         };
     }
 
@@ -136,8 +136,8 @@ public final class AssignmentPages implements Routes {
         }
     }
 
-    private static HttpErrorException gone() {
-        return HttpErrors.notFound("No such plan", "This plan was withdrawn, or its date has passed.");
+    private static RefusalException gone() {
+        return Refusals.notFound("No such plan", "This plan was withdrawn, or its date has passed.");
     }
 
     /// Keeps the member's own settings: their time, languages and known topics.
@@ -175,7 +175,7 @@ public final class AssignmentPages implements Routes {
                 List.of());
         Optional<String> complaint = InterviewTargetValidator.complaint(target, course.today());
         if (complaint.isPresent()) {
-            throw HttpErrors.conflict("Your plan is unchanged", complaint.get());
+            throw Refusals.conflict("Your plan is unchanged", complaint.get());
         }
         return stored;
     }

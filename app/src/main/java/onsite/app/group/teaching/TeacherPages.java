@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import onsite.app.platform.context.AppContext;
+import onsite.app.platform.refusal.RefusalException;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.store.Assignment;
 import onsite.app.platform.store.Classroom;
 import onsite.app.platform.web.Form;
 import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.GroupInfo;
-import onsite.app.platform.web.HttpErrorException;
-import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.app.platform.web.RequestIdentity;
 import onsite.app.platform.web.RouteAccess;
@@ -51,7 +51,7 @@ public final class TeacherPages implements Routes {
         Optional<Classroom> chosen = FormParams.query(context, "class")
                 .map(n -> course.classrooms()
                         .find(n)
-                        .orElseThrow(() -> HttpErrors.notFound("No such class", "This class doesn't exist anymore.")));
+                        .orElseThrow(() -> Refusals.notFound("No such class", "This class doesn't exist anymore.")));
         var overview = new TeacherViewBuilder(course, chosen, app.user(context).exercises());
         TeacherView view = overview.view(
                 RequestIdentity.of(context).group().map(GroupInfo::name).orElseThrow(),
@@ -115,8 +115,8 @@ public final class TeacherPages implements Routes {
                 .orElseThrow(TeacherPages::missing);
     }
 
-    static HttpErrorException missing() {
-        return HttpErrors.notFound("No such assignment", "This assignment doesn't exist anymore.");
+    static RefusalException missing() {
+        return Refusals.notFound("No such assignment", "This assignment doesn't exist anymore.");
     }
 
     private void askForDate(Context context) {

@@ -10,10 +10,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.app.interview.debrief.RoundDebriefSection;
 import onsite.app.platform.context.AppContext;
+import onsite.app.platform.refusal.RefusalException;
+import onsite.app.platform.refusal.RefusalReason;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.registry.LazyContent;
 import onsite.app.platform.roundformats.ClarifyingQuestions;
-import onsite.app.platform.web.HttpErrorException;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.InterviewerNotes;
 import onsite.exercise.InterviewerNotes.Question;
@@ -45,8 +46,8 @@ final class InterviewerBriefBuilder {
 
     Brief of(RoundWithFriend shared) {
         return find(shared.item().exercise())
-                .orElseThrow(
-                        () -> new HttpErrorException(410, "No such exercise", "This exercise is no longer in Onsite."));
+                .orElseThrow(() -> new RefusalException(
+                        RefusalReason.GONE, "No such exercise", "This exercise is no longer in Onsite."));
     }
 
     Optional<Brief> find(ExerciseId id) {

@@ -8,12 +8,12 @@ import java.util.Objects;
 import java.util.Optional;
 import onsite.app.interview.mock.MockHomeView;
 import onsite.app.interview.mock.MockUserContext;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.rounds.RoundPlan;
 import onsite.app.platform.store.Member;
 import onsite.app.platform.store.RoundInviteLink;
 import onsite.app.platform.store.SessionId;
 import onsite.app.platform.web.FormParams;
-import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.app.platform.web.RequestIdentity;
 import onsite.app.platform.web.Routes;
@@ -70,7 +70,7 @@ record InvitePages(SharedRoundAccess rounds) implements Routes {
         return Optional.of(Optional.of(slug)
                 .filter(Slug::isSlug)
                 .flatMap(it -> rounds.app().catalog().problem(new Slug(it)))
-                .orElseThrow(() -> HttpErrors.notFound("No such problem", "Onsite has no problem with this name.")));
+                .orElseThrow(() -> Refusals.notFound("No such problem", "Onsite has no problem with this name.")));
     }
 
     /// The default value of the `name` field. Empty outside a group, and if the member's name is too long.
@@ -88,7 +88,7 @@ record InvitePages(SharedRoundAccess rounds) implements Routes {
                 .replaceAll("[\\p{C}\\s]+", " ")
                 .strip();
         if (name.isEmpty()) {
-            throw HttpErrors.unprocessable("No name", "Enter your name.");
+            throw Refusals.invalid("No name", "Enter your name.");
         }
         return name;
     }
@@ -126,7 +126,7 @@ record InvitePages(SharedRoundAccess rounds) implements Routes {
     private static boolean choice(Context context, String field, String usual, String other) {
         String value = FormParams.field(context, field);
         if (!List.of("", usual, other).contains(value)) {
-            throw HttpErrors.unprocessable("Unknown " + field, "Choose " + usual + " or " + other + ".");
+            throw Refusals.invalid("Unknown " + field, "Choose " + usual + " or " + other + ".");
         }
         return value.equals(other);
     }

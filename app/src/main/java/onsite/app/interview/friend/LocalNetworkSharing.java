@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.store.SessionId;
-import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.RequestGuard;
 import onsite.app.platform.web.RouteTable;
 import onsite.app.platform.web.WebServer;
@@ -73,7 +73,7 @@ public final class LocalNetworkSharing implements AutoCloseable {
     /// @param due whether it's time to close
     synchronized void open(SessionId round, String address, int port, RouteTable site, BooleanSupplier due) {
         if (choices().stream().noneMatch(choice -> choice.address().equals(address))) {
-            throw HttpErrors.unprocessable(
+            throw Refusals.invalid(
                     "No such network", "This computer doesn't have that address in a local network. Reload the page.");
         }
         if (address(round).isEmpty()) {
@@ -92,7 +92,7 @@ public final class LocalNetworkSharing implements AutoCloseable {
                 log.debug("trying the next port", e);
             }
         }
-        throw HttpErrors.unavailable(
+        throw Refusals.unavailable(
                 "Can't open the round",
                 "Onsite couldn't find a free port on " + address + ", starting at " + first + ".");
     }

@@ -10,10 +10,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import onsite.app.platform.drawing.DesignCanvas;
+import onsite.app.platform.refusal.RefusalException;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.store.TextChangeSet;
 import onsite.app.platform.web.FormParams;
-import onsite.app.platform.web.HttpErrorException;
-import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.Templates;
 import onsite.app.platform.whiteboard.DiagramFormEdits;
 import onsite.app.platform.whiteboard.WhiteboardView;
@@ -58,7 +58,7 @@ public record SharedDiagramRoutes(Templates templates, Function<Context, ?> seat
         var _ = seat.apply(context);
         String text = Objects.requireNonNullElse(context.formParam("text"), "");
         if (text.length() > TextChangeSet.LENGTH_MAX) {
-            throw HttpErrors.unprocessable(
+            throw Refusals.invalid(
                     "Too long",
                     String.format(
                             Locale.ROOT,
@@ -98,7 +98,7 @@ public record SharedDiagramRoutes(Templates templates, Function<Context, ?> seat
                                             text, part(context, text, "from"), part(context, text, "to"))
                                     : added(context, text));
         } catch (IllegalArgumentException e) {
-            throw HttpErrors.unprocessable("Can't draw that", String.valueOf(e.getMessage()));
+            throw Refusals.invalid("Can't draw that", String.valueOf(e.getMessage()));
         }
     }
 
@@ -116,7 +116,7 @@ public record SharedDiagramRoutes(Templates templates, Function<Context, ?> seat
                 .orElseThrow(SharedDiagramRoutes::noSuchPart);
     }
 
-    private static HttpErrorException noSuchPart() {
-        return HttpErrors.unprocessable("No such part", "Choose a part from the list.");
+    private static RefusalException noSuchPart() {
+        return Refusals.invalid("No such part", "Choose a part from the list.");
     }
 }

@@ -2,7 +2,6 @@ package onsite.app.interview.friend;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.javalin.http.Context;
 import java.util.Comparator;
 import java.util.List;
@@ -11,6 +10,9 @@ import java.util.Optional;
 import onsite.app.interview.mock.MockContext;
 import onsite.app.interview.mock.MockSessionService;
 import onsite.app.platform.context.AppContext;
+import onsite.app.platform.refusal.RefusalException;
+import onsite.app.platform.refusal.RefusalReason;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.store.CollaborativeText;
@@ -20,14 +22,12 @@ import onsite.app.platform.store.MockEventLog.Kind;
 import onsite.app.platform.store.RoundInviteLink;
 import onsite.app.platform.store.RoundInviteLinkStore;
 import onsite.app.platform.store.SessionId;
-import onsite.app.platform.web.HttpErrorException;
-import onsite.app.platform.web.HttpErrors;
+import onsite.app.platform.text.Json;
 
 /// Access control for rounds with a friend: who gets in, and in which role. All state is in the database, so any server
 /// can handle any request.
 record SharedRoundAccess(MockContext mocks) {
     static final String COOKIE = "onsite-seat";
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     AppContext app() {
         return mocks.app();
@@ -60,7 +60,7 @@ record SharedRoundAccess(MockContext mocks) {
         if (!link.seats(secret(context))) {
             throw link.isTaken()
                     ? taken(link)
-                    : HttpErrors.forbidden("You haven't joined yet", "Open the link, and press Start first.");
+                    : Refusals.forbidden("You haven't joined yet", "Open the link, and press Start first.");
         }
         return read(link, false);
     }
@@ -76,7 +76,7 @@ record SharedRoundAccess(MockContext mocks) {
 
     private RoundInviteLink open(RoundInviteLink link) {
         if (link.withdrawn()) {
-            throw new HttpErrorException(410, "This link was withdrawn", askAgain(link));
+            throw new RefusalException(RefusalReason.GONE, "This link was withdrawn", askAgain(link));
         }
         if (app().now().isAfter(link.isTaken() ? link.keptUntil() : link.invitesUntil())) {
             throw expired(link);
@@ -86,7 +86,7 @@ record SharedRoundAccess(MockContext mocks) {
 
     /// Reloads the round for the same participant.
     ///
-    /// @throws HttpErrorException if a friend may no longer see it
+    /// @throws RefusalException if a friend may no longer see it
     RoundWithFriend again(RoundWithFriend before) {
         RoundInviteLink link = links().find(before.id()).orElseThrow(SharedRoundAccess::unknown);
         return read(before.host() ? link : open(link), before.host());
@@ -111,10 +111,10 @@ record SharedRoundAccess(MockContext mocks) {
 
     private static List<Event> unbegun(RoundInviteLink link) {
         try {
-            JsonNode plan = JSON.readTree(link.plan());
+            JsonNode plan = Json.MAPPER.readTree(link.plan());
             return List.of(
                     new Event(link.id(), 0, Kind.ROUND, plan, link.at()),
-                    new Event(link.id(), 1, Kind.PAUSED, JSON.createObjectNode(), link.at()));
+                    new Event(link.id(), 1, Kind.PAUSED, Json.MAPPER.createObjectNode(), link.at()));
         } catch (JsonProcessingException e) {
             return List.of();
         }
@@ -124,21 +124,21 @@ record SharedRoundAccess(MockContext mocks) {
         return SessionId.of(context.pathParam("id")).flatMap(links()::find);
     }
 
-    static HttpErrorException taken(RoundInviteLink link) {
-        return HttpErrors.forbidden(
+    static RefusalException taken(RoundInviteLink link) {
+        return Refusals.forbidden(
                 "This seat is taken",
                 "Somebody has already used this link. If that was you, open it in the same browser. " + askAgain(link));
     }
 
-    static HttpErrorException expired(RoundInviteLink link) {
-        return new HttpErrorException(410, "This link has expired", askAgain(link));
+    static RefusalException expired(RoundInviteLink link) {
+        return new RefusalException(RefusalReason.GONE, "This link has expired", askAgain(link));
     }
 
     private static String askAgain(RoundInviteLink link) {
         return "Ask " + link.hostName() + " for a new link.";
     }
 
-    static HttpErrorException unknown() {
-        return HttpErrors.notFound("No such round", "There's no interview at this address. Check the link.");
+    static RefusalException unknown() {
+        return Refusals.notFound("No such round", "There's no interview at this address. Check the link.");
     }
 }

@@ -15,12 +15,12 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import onsite.app.interview.friend.RoundWithFriend.Phase;
 import onsite.app.interview.mock.MockFormFields;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.rounds.MockEvent;
 import onsite.app.platform.store.Draft;
 import onsite.app.platform.store.DraftKey;
 import onsite.app.platform.store.SubmissionId;
 import onsite.app.platform.web.FormParams;
-import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.SandboxStatus;
 import onsite.exercise.InterviewerNotes;
 import onsite.exercise.Language;
@@ -68,7 +68,7 @@ record SharedRoundActions(
     private static BiConsumer<Context, RoundWithFriend> interviewer(BiConsumer<Context, RoundWithFriend> action) {
         return (context, shared) -> {
             if (!shared.interviews()) {
-                throw HttpErrors.forbidden("Interviewer only", "Only the interviewer can do that.");
+                throw Refusals.forbidden("Interviewer only", "Only the interviewer can do that.");
             }
             action.accept(context, shared);
         };
@@ -78,7 +78,7 @@ record SharedRoundActions(
         return (context, shared) -> {
             Instant now = rounds.app().now();
             if (shared.phase(now) != Phase.RUNNING) {
-                throw HttpErrors.conflict(
+                throw Refusals.conflict(
                         "Not now", shared.round().ended() ? "The round is over." : "The round hasn't started yet.");
             }
             requireRecent(shared, now);
@@ -89,13 +89,13 @@ record SharedRoundActions(
 
     static void requireRecent(RoundWithFriend shared, Instant now) {
         if (now.isAfter(shared.link().worksUntil())) {
-            throw HttpErrors.conflict("Too late", "This link is over two days old. Make a new one to go on.");
+            throw Refusals.conflict("Too late", "This link is over two days old. Make a new one to go on.");
         }
     }
 
     private static void requireRoom(RoundWithFriend shared) {
         if (shared.events() >= EVENTS_MAX) {
-            throw HttpErrors.conflict(
+            throw Refusals.conflict(
                     "Too much",
                     "This round has reached its limit of " + EVENTS_MAX + " actions. End it, and start another.");
         }
@@ -114,7 +114,7 @@ record SharedRoundActions(
                 return;
             }
             if (shared.phase(rounds.app().now()) != Phase.READY) {
-                throw HttpErrors.conflict("Not now", "There's nobody to interview.");
+                throw Refusals.conflict("Not now", "There's nobody to interview.");
             }
             if (problem.isEmpty()) {
                 rounds.text(shared.id(), RoundWithFriend.DRAWING).startWith(SharedDiagramRoutes.FIRST);
@@ -131,7 +131,7 @@ record SharedRoundActions(
         int stage = MockFormFields.number(context, "stage");
         int stages = rounds.mocks().stages(shared.item()).size();
         if (stage >= stages) {
-            throw HttpErrors.notFound("No such stage", "This round has " + stages + " stages.");
+            throw Refusals.notFound("No such stage", "This round has " + stages + " stages.");
         }
         add(shared, new MockEvent.Stage(ITEM, stage));
     }
@@ -155,7 +155,7 @@ record SharedRoundActions(
             default -> List.of();
         };
         if (index >= texts.size()) {
-            throw HttpErrors.notFound("Not found", "There's no such hint, answer or follow-up.");
+            throw Refusals.notFound("Not found", "There's no such hint, answer or follow-up.");
         }
         if (what.equals("hint")) {
             add(shared, new MockEvent.Hint(ITEM, OptionalInt.of(index), true));
@@ -180,7 +180,7 @@ record SharedRoundActions(
     private static Language language(Context context, RoundWithFriend shared) {
         Optional<Language> language = Language.of(FormParams.field(context, "language"));
         if (language.isEmpty() || !shared.isCoding()) {
-            throw HttpErrors.unprocessable("Unknown language", "Use " + Language.IDS + ", in a coding round.");
+            throw Refusals.invalid("Unknown language", "Use " + Language.IDS + ", in a coding round.");
         }
         return language.get();
     }
@@ -189,14 +189,14 @@ record SharedRoundActions(
     private void run(Context context, RoundWithFriend shared) {
         Language language = language(context, shared);
         if (!shared.host() && rounds.app().templates().protection() == SandboxStatus.WAIVED) {
-            throw HttpErrors.forbidden(
+            throw Refusals.forbidden(
                     "No sandbox", "This computer has no sandbox, so only " + shared.other() + " can run code.");
         }
         if (shared.run()
                 .filter(run ->
                         run.judged().isEmpty() && rounds.app().submissions().awaited(run.id()))
                 .isPresent()) {
-            throw HttpErrors.conflict("Still running", "Wait for the result of the last run.");
+            throw Refusals.conflict("Still running", "Wait for the result of the last run.");
         }
         Problem problem = briefs.of(shared).problem().orElseThrow();
         String input = MockFormFields.text(context, "input");

@@ -16,11 +16,11 @@ import java.util.function.Predicate;
 import onsite.app.interview.friend.RoundWithFriend.Phase;
 import onsite.app.interview.mock.MockContext;
 import onsite.app.platform.context.AppContext;
+import onsite.app.platform.refusal.RefusalException;
 import onsite.app.platform.store.RoundInviteLink;
 import onsite.app.platform.store.SessionId;
 import onsite.app.platform.web.AssetPages;
 import onsite.app.platform.web.FormParams;
-import onsite.app.platform.web.HttpErrorException;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.app.platform.web.ProblemDetail;
 import onsite.app.platform.web.RequestIdentity;
@@ -88,8 +88,8 @@ public final class SharedRoundPages implements Routes {
         return context -> {
             try {
                 handler.handle(context);
-            } catch (HttpErrorException e) {
-                refuse(context.status(e.problem().status()), e.problem());
+            } catch (RefusalException e) {
+                refuse(context.status(ProblemDetail.of(e).status()), ProblemDetail.of(e));
             }
         };
     }

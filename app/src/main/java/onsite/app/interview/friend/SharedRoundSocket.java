@@ -2,7 +2,6 @@ package onsite.app.interview.friend;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
@@ -21,9 +20,10 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import onsite.app.interview.mock.RoomPresenceRegistry;
+import onsite.app.platform.refusal.RefusalException;
 import onsite.app.platform.store.CollaborativeText.Edit;
 import onsite.app.platform.store.TextChangeSet;
-import onsite.app.platform.web.HttpErrorException;
+import onsite.app.platform.text.Json;
 import org.eclipse.jetty.websocket.api.Callback;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,7 +36,6 @@ import org.slf4j.LoggerFactory;
 /// polls for new edits, so a lost notification only causes a delay.
 final class SharedRoundSocket {
     private static final Logger log = LoggerFactory.getLogger(SharedRoundSocket.class);
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final String SEAT = "seat";
     private static final Duration BEAT = Duration.ofSeconds(3);
     private static final Duration SILENCE_MAX = Duration.ofSeconds(15);
@@ -133,7 +132,7 @@ final class SharedRoundSocket {
             if (!closed) {
                 step.run();
             }
-        } catch (HttpErrorException | IllegalArgumentException e) {
+        } catch (RefusalException | IllegalArgumentException e) {
             send(RoomPresenceRegistry.message("refused")
                     .put("why", e.getMessage())
                     .toString());
@@ -245,7 +244,7 @@ final class SharedRoundSocket {
 
     private static JsonNode read(String message) {
         try {
-            return JSON.readTree(message);
+            return Json.MAPPER.readTree(message);
         } catch (JsonProcessingException e) {
             throw new IllegalArgumentException("A message must be JSON.", e);
         }

@@ -19,13 +19,13 @@ import onsite.app.interview.mock.QuestionView;
 import onsite.app.interview.mock.RoomPresenceRegistry;
 import onsite.app.interview.mock.RoundExerciseRequest;
 import onsite.app.interview.mock.RoundTimer;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.registry.LazyContent;
 import onsite.app.platform.rounds.InterviewLoopState;
 import onsite.app.platform.rounds.MockEvent;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundState;
-import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.app.platform.web.Routes;
 import onsite.exercise.InterviewerNotes;
@@ -150,8 +150,7 @@ public final class InterviewerPages implements Routes {
             int number = MockFormFields.number(context, "round");
             RoundState round = mock.sessions()
                     .round(loop, number)
-                    .orElseThrow(
-                            () -> HttpErrors.notFound("No such round", "Round " + number + " hasn't started yet."));
+                    .orElseThrow(() -> Refusals.notFound("No such round", "Round " + number + " hasn't started yet."));
             mock.sessions().add(round, action.event(context, mock, round));
             context.redirect(
                     "/interviewer/" + loop.link() + "?round=" + round.plan().number(), HttpStatus.SEE_OTHER);
@@ -163,7 +162,7 @@ public final class InterviewerPages implements Routes {
         int hint = MockFormFields.number(context, "hint");
         int hints = mock.notes(request.item()).hints().size();
         if (hint >= hints) {
-            throw HttpErrors.notFound("Not found", "This exercise has " + hints + " hints.");
+            throw Refusals.notFound("Not found", "This exercise has " + hints + " hints.");
         }
         return new MockEvent.Hint(request.index(), OptionalInt.of(hint), true);
     }

@@ -2,7 +2,6 @@ package onsite.app.interview.loops;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import io.javalin.websocket.WsConfig;
@@ -15,10 +14,11 @@ import onsite.app.interview.mock.MockContext;
 import onsite.app.interview.mock.MockSessionService;
 import onsite.app.interview.mock.RoomPresenceRegistry;
 import onsite.app.interview.mock.RoomPresenceRegistry.Side;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.store.DraftKey;
 import onsite.app.platform.store.SessionId;
-import onsite.app.platform.web.HttpErrors;
+import onsite.app.platform.text.Json;
 import onsite.app.platform.web.Routes;
 import onsite.exercise.Language;
 import onsite.exercise.Submission;
@@ -29,7 +29,6 @@ public record LiveSocketRoutes(MockContext mocks) implements Routes {
     private static final int POLICY_VIOLATION = 1008;
 
     private static final int TOO_BIG = 1009;
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final String CANDIDATE = "/interview/session/{id}/live";
     private static final String INTERVIEWER = "/interviewer/{id}/live";
 
@@ -69,7 +68,7 @@ public record LiveSocketRoutes(MockContext mocks) implements Routes {
     private static void admit(Context context, Function<SessionId, Optional<Seat>> find) {
         Seat seat = SessionId.of(context.pathParam("id"))
                 .flatMap(find)
-                .orElseThrow(() -> HttpErrors.notFound("No such session", "There's no interview at this address."));
+                .orElseThrow(() -> Refusals.notFound("No such session", "There's no interview at this address."));
         context.attribute(SEAT, seat);
     }
 
@@ -106,7 +105,7 @@ public record LiveSocketRoutes(MockContext mocks) implements Routes {
         }
         JsonNode json;
         try {
-            json = Objects.requireNonNull(JSON.readTree(message));
+            json = Objects.requireNonNull(Json.MAPPER.readTree(message));
         } catch (JsonProcessingException e) {
             context.closeSession(POLICY_VIOLATION, "not JSON");
             return;

@@ -16,13 +16,13 @@ import onsite.app.interview.mock.MockFormFields;
 import onsite.app.interview.mock.MockHomeView;
 import onsite.app.interview.mock.MockUserContext;
 import onsite.app.interview.mock.RoundExercisePicker;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.rounds.InterviewLoopState;
 import onsite.app.platform.rounds.RoundPlan;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.store.SessionId;
 import onsite.app.platform.web.FormParams;
-import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.app.platform.web.Routes;
 import onsite.catalog.interview.InterviewContent;
@@ -113,7 +113,7 @@ public record MockPages(MockContext mocks) implements Routes {
                 .exercises()
                 .find(id)
                 .filter(found -> mock.sessions().scores().timing(found.id()).isPresent())
-                .orElseThrow(() -> HttpErrors.unprocessable("No clock", "This exercise has no clock to start."));
+                .orElseThrow(() -> Refusals.invalid("No clock", "This exercise has no clock to start."));
         if (mock.user().lock().round(id).isEmpty()) {
             mock.sessions().begin(RoundPlan.single(exercise.rounds().getFirst(), id, exercise.minutes()));
         }
@@ -175,17 +175,17 @@ public record MockPages(MockContext mocks) implements Routes {
         InterviewContent content = mocks.app().interview();
         String name = MockFormFields.text(context, "company");
         Company company = (Slug.isSlug(name) ? content.company(new Slug(name)) : Optional.<Company>empty())
-                .orElseThrow(() -> HttpErrors.unprocessable(
+                .orElseThrow(() -> Refusals.invalid(
                         "Unknown company", "Onsite doesn't know this company. The Mock page lists all companies."));
         Level level = Level.of(MockFormFields.text(context, "level"))
-                .orElseThrow(() -> HttpErrors.unprocessable("Unknown level", "Choose " + Level.IDS + "."));
+                .orElseThrow(() -> Refusals.invalid("Unknown level", "Choose " + Level.IDS + "."));
         var request = new LoopRequest(company, level, context.formParam("optional") != null, seed(context));
         List<RoundType> unrated = request.rounds().stream()
                 .map(Round::type)
                 .filter(type -> !content.rubrics().containsKey(type))
                 .toList();
         if (!unrated.isEmpty()) {
-            throw HttpErrors.conflict(
+            throw Refusals.conflict(
                     "No rubric", "The content folder has no grading criteria for these rounds: " + unrated + ".");
         }
         var id = mock.sessions().begin(mock.draws().loop(request), company.name());
@@ -197,7 +197,7 @@ public record MockPages(MockContext mocks) implements Routes {
         try {
             return Long.parseLong(text);
         } catch (NumberFormatException e) {
-            throw HttpErrors.unprocessable(
+            throw Refusals.invalid(
                     "Not a seed",
                     "The seed must be a whole number. The same seed always gives you the same questions.");
         }
@@ -215,7 +215,7 @@ public record MockPages(MockContext mocks) implements Routes {
         String text = context.pathParam("number");
         int number = text.matches("\\d{1,3}") ? Integer.parseInt(text) : 0;
         if (number < 1 || number > rounds) {
-            throw HttpErrors.notFound("No such round", "This interview has rounds 1 to " + rounds + ".");
+            throw Refusals.notFound("No such round", "This interview has rounds 1 to " + rounds + ".");
         }
         boolean earlierOpen = !loop.rounds().containsKey(number)
                 && IntStream.range(1, number)
@@ -224,7 +224,7 @@ public record MockPages(MockContext mocks) implements Routes {
                                 .filter(RoundState::ended)
                                 .isEmpty());
         if (earlierOpen) {
-            throw HttpErrors.conflict("Not yet", "Finish or end the previous round first.");
+            throw Refusals.conflict("Not yet", "Finish or end the previous round first.");
         }
         enter(
                 mock,

@@ -9,12 +9,12 @@ import onsite.app.interview.mock.MockContext;
 import onsite.app.interview.reading.ReadingService;
 import onsite.app.platform.answers.Subject;
 import onsite.app.platform.context.UserContext;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.rounds.ReadingView;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.store.SessionId;
 import onsite.app.platform.text.RecordJson;
 import onsite.app.platform.web.FormParams;
-import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.RequestIdentity;
 import onsite.app.platform.web.RouteAccess;
 import onsite.app.platform.web.Routes;
@@ -47,7 +47,7 @@ public final class BriefingRoutes implements Routes {
                 .flatMap(mocks.sessions().of(user)::round)
                 .filter(round -> !round.plan().shared())
                 .orElseThrow(() ->
-                        HttpErrors.notFound("No such round", "Onsite has no round with this id. Call start_round."));
+                        Refusals.notFound("No such round", "Onsite has no round with this id. Call start_round."));
     }
 
     private static String site(Context context) {
@@ -77,12 +77,12 @@ public final class BriefingRoutes implements Routes {
 
     private Optional<Subject> subject(UserContext user, RoundState round) {
         if (!round.ended()) {
-            throw HttpErrors.conflict("Not over yet", "The round is still running. Call end_round first.");
+            throw Refusals.conflict("Not over yet", "The round is still running. Call end_round first.");
         }
         Optional<Subject> subject =
                 readings.find(user, RoundState.SUBJECT, round.id().text());
         if (subject.filter(Subject::transcribing).isPresent()) {
-            throw HttpErrors.conflict(
+            throw Refusals.conflict(
                     "Still transcribing", "Onsite is still transcribing the recording. Try again in a minute.");
         }
         return subject;
@@ -90,15 +90,15 @@ public final class BriefingRoutes implements Routes {
 
     private void takeReply(UserContext user, Context context) {
         Subject subject = subject(user, round(user, context))
-                .orElseThrow(() -> HttpErrors.conflict("Nothing to read", "The candidate said nothing in this round."));
+                .orElseThrow(() -> Refusals.conflict("Nothing to read", "The candidate said nothing in this round."));
         int failures = subject.reading(user.journal()).attempt().number();
         String reply = FormParams.text(context, "reply", ReadingService.REPLY_MAX);
         Reading after = readings.takeReply(user, subject, reply, new Reader(Reader.Delivery.MCP, ""))
-                .orElseThrow(() -> HttpErrors.unprocessable(
+                .orElseThrow(() -> Refusals.invalid(
                         "Not a reply",
                         "That isn't a complete JSON reply to the current request. end_round returns the request."));
         if (after.attempt().number() > failures) {
-            throw HttpErrors.unprocessable(
+            throw Refusals.invalid(
                     "No vote",
                     after.attempt().failure() + " Don't try again. Tell the candidate to choose another reader at "
                             + site(context) + ReadingView.address(subject.key()) + ".");

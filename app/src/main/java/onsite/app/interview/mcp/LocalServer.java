@@ -1,6 +1,5 @@
 package onsite.app.interview.mcp;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.net.URI;
@@ -17,6 +16,7 @@ import java.util.stream.Collectors;
 import onsite.app.platform.command.RunningServerInfo;
 import onsite.app.platform.store.DataFolder;
 import onsite.app.platform.terminal.BadInputException;
+import onsite.app.platform.text.Json;
 import onsite.app.platform.text.RecordJson;
 import onsite.app.platform.web.AccessToken;
 
@@ -25,7 +25,6 @@ import onsite.app.platform.web.AccessToken;
 /// assistant.
 final class LocalServer {
     private static final Duration PATIENCE = Duration.ofMinutes(5);
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final DataFolder home;
     private final HttpClient client = HttpClient.newBuilder()
@@ -61,7 +60,7 @@ final class LocalServer {
     /// A text field of a JSON object; empty if there is none.
     static String field(String json, String name) {
         try {
-            return JSON.readTree(json).path(name).asText("");
+            return Json.MAPPER.readTree(json).path(name).asText("");
         } catch (IOException e) {
             return "";
         }
@@ -70,7 +69,7 @@ final class LocalServer {
     /// A JSON object with only these fields.
     static String only(String json, List<String> names) {
         try {
-            return JSON.readValue(json, ObjectNode.class).retain(names).toString();
+            return Json.MAPPER.readValue(json, ObjectNode.class).retain(names).toString();
         } catch (IOException e) {
             throw new BadInputException("Onsite's reply was damaged. Try again.", e);
         }

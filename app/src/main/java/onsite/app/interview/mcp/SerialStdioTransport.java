@@ -1,6 +1,5 @@
 package onsite.app.interview.mcp;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.modelcontextprotocol.json.TypeRef;
 import io.modelcontextprotocol.json.jackson2.JacksonMcpJsonMapper;
 import io.modelcontextprotocol.server.transport.StdioServerTransportProvider;
@@ -9,13 +8,14 @@ import io.modelcontextprotocol.spec.McpServerSession;
 import io.modelcontextprotocol.spec.McpServerTransport;
 import java.io.InputStream;
 import java.io.OutputStream;
+import onsite.app.platform.text.Json;
 import reactor.core.publisher.Mono;
 
 /// The SDK's transport, with one message sent at a time. Given two at once, it drops one and stops answering
 /// (modelcontextprotocol/java-sdk#686).
 final class SerialStdioTransport extends StdioServerTransportProvider {
     SerialStdioTransport(InputStream in, OutputStream out) {
-        super(new JacksonMcpJsonMapper(new ObjectMapper()), in, out);
+        super(new JacksonMcpJsonMapper(Json.MAPPER), in, out);
     }
 
     @Override

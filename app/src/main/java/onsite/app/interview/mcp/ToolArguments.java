@@ -2,18 +2,17 @@ package onsite.app.interview.mcp;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import onsite.app.platform.terminal.BadInputException;
+import onsite.app.platform.text.Json;
 import org.jspecify.annotations.Nullable;
 
 /// A call's arguments. A missing one is empty.
 record ToolArguments(Map<String, Object> values) {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final String NOT_FIELDS = "Pass fields as a JSON object, such as {\"step\": \"design\"}.";
 
     /// Objects with arbitrary keys. Their schemas say `string`, because some Gemini clients refuse an object without
@@ -33,7 +32,7 @@ record ToolArguments(Map<String, Object> values) {
             return list.stream().map(each -> Objects.toString(each, "")).toList();
         }
         return value instanceof Map && OBJECTS.contains(name)
-                ? JSON.valueToTree(value).toString()
+                ? Json.MAPPER.valueToTree(value).toString()
                 : value;
     }
 
@@ -59,7 +58,7 @@ record ToolArguments(Map<String, Object> values) {
     Map<String, String> fields() {
         JsonNode given;
         try {
-            given = JSON.readTree(text("fields", "{}"));
+            given = Json.MAPPER.readTree(text("fields", "{}"));
         } catch (JsonProcessingException e) {
             throw new BadInputException(NOT_FIELDS, e);
         }

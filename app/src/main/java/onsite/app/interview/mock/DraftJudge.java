@@ -6,11 +6,11 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import onsite.app.platform.refusal.RefusalException;
 import onsite.app.platform.store.PersonId;
 import onsite.app.platform.store.SessionId;
 import onsite.app.platform.submissions.SubmissionEvent;
 import onsite.app.platform.submissions.SubmissionService;
-import onsite.app.platform.web.HttpErrorException;
 import onsite.exercise.Judgement;
 import onsite.exercise.Submission;
 import onsite.exercise.Verdict;
@@ -111,7 +111,7 @@ public final class DraftJudge {
         var trial = new Trial(draft);
         try {
             trial.subscription = submissions.judge(submissions.nextId(), draft, trial::hear);
-        } catch (HttpErrorException _) {
+        } catch (RefusalException _) {
             // No code can run right now, and the interview goes on without the judge.
             trial.usable.countDown();
             return trial;

@@ -10,6 +10,7 @@ import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.Feature;
 import onsite.app.platform.context.PerPersonCache;
 import onsite.app.platform.context.UserContext;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.roundformats.RoundFormat;
 import onsite.app.platform.roundformats.RoundFormats;
 import onsite.app.platform.rounds.RoundExerciseState;
@@ -18,7 +19,6 @@ import onsite.app.platform.store.SessionId;
 import onsite.app.platform.store.SubmissionId;
 import onsite.app.platform.submissions.SubmissionEvent;
 import onsite.app.platform.text.DisplaySanitizer;
-import onsite.app.platform.web.HttpErrors;
 import onsite.exercise.Language;
 import onsite.exercise.interview.RoundOutline;
 import onsite.exercise.interview.RoundType;
@@ -61,7 +61,7 @@ public record MockContext(
     /// Rejects the request if no format has this id.
     public RoundFormat format(String id) {
         return formats.named(id)
-                .orElseThrow(() -> HttpErrors.unprocessable(
+                .orElseThrow(() -> Refusals.invalid(
                         "No such round",
                         "There's no round called " + DisplaySanitizer.quoted(id) + ". Choose from: "
                                 + String.join(", ", formats.ids()) + "."));

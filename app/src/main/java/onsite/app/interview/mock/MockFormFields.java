@@ -6,11 +6,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.rounds.MockEvent;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.web.FormParams;
-import onsite.app.platform.web.HttpErrors;
 import onsite.exercise.Bound;
 import onsite.exercise.BoundExpression;
 import onsite.exercise.ComplexityClass;
@@ -41,7 +41,7 @@ public final class MockFormFields {
 
     public static void checkLength(String text) {
         if (text.length() > TEXT_MAX) {
-            throw HttpErrors.unprocessable(
+            throw Refusals.invalid(
                     "Too long", "This text has " + text.length() + " characters. The limit is " + TEXT_MAX + ".");
         }
     }
@@ -50,7 +50,7 @@ public final class MockFormFields {
     public static String required(Context context, String name, String what) {
         String text = text(context, name);
         if (text.isEmpty()) {
-            throw HttpErrors.unprocessable("Something is missing", "Write " + what + " first.");
+            throw Refusals.invalid("Something is missing", "Write " + what + " first.");
         }
         return text;
     }
@@ -63,15 +63,15 @@ public final class MockFormFields {
         return Optional.ofNullable(field)
                 .filter(text -> text.matches("\\d{1,4}"))
                 .map(Integer::parseInt)
-                .orElseThrow(() ->
-                        HttpErrors.unprocessable("Not a number", "The field '" + name + "' must be a whole number."));
+                .orElseThrow(
+                        () -> Refusals.invalid("Not a number", "The field '" + name + "' must be a whole number."));
     }
 
     /// A complexity, in submission notation.
     private static String growth(Context context, String name) {
         return ComplexityClass.of(text(context, name))
                 .map(ComplexityClass::notation)
-                .orElseThrow(() -> HttpErrors.unprocessable(
+                .orElseThrow(() -> Refusals.invalid(
                         "Unknown complexity",
                         "Choose a " + name + " complexity: " + ComplexityClass.notations() + "."));
     }
@@ -111,15 +111,14 @@ public final class MockFormFields {
         try {
             return Submission.of(item.exercise().slug(), language, source);
         } catch (IllegalArgumentException e) {
-            throw HttpErrors.unprocessable(
-                    "Invalid code", HumanFormat.capitalize(String.valueOf(e.getMessage())) + ".");
+            throw Refusals.invalid("Invalid code", HumanFormat.capitalize(String.valueOf(e.getMessage())) + ".");
         }
     }
 
     /// The grades and comment of a loop's interviewer, or of a friend.
     public static MockEvent interviewerGrades(Context context, MockContext mocks, RoundState round) {
         if (!round.ended()) {
-            throw HttpErrors.conflict("Not now", "You can grade a round when it's over.");
+            throw Refusals.conflict("Not now", "You can grade a round when it's over.");
         }
         return new MockEvent.Graded(
                 grades(context, mocks, round), MockEvent.Graded.INTERVIEWER, Optional.of(text(context, "remark")));
@@ -129,7 +128,7 @@ public final class MockFormFields {
     public static Map<String, Grade> grades(Context context, MockContext mocks, RoundState round) {
         String type = round.plan().type().id();
         Rubric rubric = mocks.rubric(round)
-                .orElseThrow(() -> HttpErrors.conflict(
+                .orElseThrow(() -> Refusals.conflict(
                         "No rubric",
                         "The content folder has no grading criteria for this type of round: " + type + "."));
         Map<String, Grade> grades = new LinkedHashMap<>();
@@ -137,7 +136,7 @@ public final class MockFormFields {
             grades.put(
                     criterion.id(),
                     Grade.of(text(context, GRADE + criterion.id()))
-                            .orElseThrow(() -> HttpErrors.unprocessable(
+                            .orElseThrow(() -> Refusals.invalid(
                                     "A grade is missing", "Choose a grade for " + criterion.name() + ".")));
         }
         return grades;

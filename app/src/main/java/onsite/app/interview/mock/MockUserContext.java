@@ -7,6 +7,7 @@ import java.util.function.Function;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.context.Workspace;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.roundformats.Room;
 import onsite.app.platform.rounds.InterviewLoopState;
@@ -14,7 +15,6 @@ import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.store.JournalEntryKind;
 import onsite.app.platform.store.SessionId;
-import onsite.app.platform.web.HttpErrors;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.ExerciseInfo;
 import onsite.exercise.InterviewerNotes;
@@ -55,7 +55,7 @@ public record MockUserContext(MockContext mocks, UserContext user, MockSessionSe
     private static <T> T find(Context context, Function<SessionId, Optional<T>> session) {
         return SessionId.of(context.pathParam("id"))
                 .flatMap(session)
-                .orElseThrow(() -> HttpErrors.notFound(
+                .orElseThrow(() -> Refusals.notFound(
                         "No such session", "There's no interview at this address. The Mock page lists yours."));
     }
 

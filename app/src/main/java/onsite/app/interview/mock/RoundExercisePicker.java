@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.practice.PracticeSnapshot;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.roundformats.ExerciseDraw;
 import onsite.app.platform.roundformats.RoundFormat;
@@ -21,7 +22,6 @@ import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.store.JournalEntry;
 import onsite.app.platform.store.JournalEntryKind;
 import onsite.app.platform.store.StoredInterviewTarget;
-import onsite.app.platform.web.HttpErrors;
 import onsite.catalog.interview.InterviewContent;
 import onsite.coach.mock.LoopRequest;
 import onsite.coach.mock.MockLoop;
@@ -246,7 +246,7 @@ public record RoundExercisePicker(InterviewContent content, UserContext user, Ra
         Collections.shuffle(all, random);
         return all.stream()
                 .min(Comparator.comparing(met()::test))
-                .orElseThrow(() -> HttpErrors.conflict(
-                        "Nothing to ask", "The content folder has nothing for this kind of round."));
+                .orElseThrow(() ->
+                        Refusals.conflict("Nothing to ask", "The content folder has nothing for this kind of round."));
     }
 }

@@ -4,10 +4,10 @@ import io.javalin.http.Context;
 import io.javalin.http.Handler;
 import io.javalin.http.HttpStatus;
 import java.util.function.Consumer;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.rounds.MockEvent;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundState;
-import onsite.app.platform.web.HttpErrors;
 import onsite.exercise.Problem;
 import onsite.exercise.interview.Question;
 import onsite.interviewer.Brief;
@@ -18,7 +18,7 @@ public record RoundExerciseRequest(Context context, MockUserContext mock, RoundS
     /// Rejects the request if the round is over, or has no such exercise.
     public static RoundExerciseRequest of(Context context, MockUserContext mock, RoundState round, int index) {
         if (round.ended()) {
-            throw HttpErrors.conflict("The round is over", "You can't change a round after it's over.");
+            throw Refusals.conflict("The round is over", "You can't change a round after it's over.");
         }
         return new RoundExerciseRequest(context, mock, round, item(round, index));
     }
@@ -26,7 +26,7 @@ public record RoundExerciseRequest(Context context, MockUserContext mock, RoundS
     /// Rejects the request if the round has no such exercise.
     public static RoundExerciseState item(RoundState round, int index) {
         if (index < 0 || index >= round.items().size()) {
-            throw HttpErrors.notFound(
+            throw Refusals.notFound(
                     "No such exercise", "This round has " + round.items().size() + " exercises.");
         }
         return round.items().get(index);
@@ -58,18 +58,18 @@ public record RoundExerciseRequest(Context context, MockUserContext mock, RoundS
 
     public Brief brief() {
         return mock.brief(round, item)
-                .orElseThrow(() -> HttpErrors.conflict(
+                .orElseThrow(() -> Refusals.conflict(
                         "Nothing prepared", "This exercise has no prepared answers or hints, or no longer exists."));
     }
 
     public Problem problem() {
         return mock.problem(item)
-                .orElseThrow(() -> HttpErrors.conflict("No code", "This exercise has no code, or no longer exists."));
+                .orElseThrow(() -> Refusals.conflict("No code", "This exercise has no code, or no longer exists."));
     }
 
     public Question question() {
         return mock.question(item)
-                .orElseThrow(() ->
-                        HttpErrors.conflict("No question", "This exercise isn't a question, or no longer exists."));
+                .orElseThrow(
+                        () -> Refusals.conflict("No question", "This exercise isn't a question, or no longer exists."));
     }
 }

@@ -8,9 +8,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import onsite.app.platform.answers.Subject;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.rounds.ReadingView;
 import onsite.app.platform.web.FormParams;
-import onsite.app.platform.web.HttpErrors;
 import onsite.rubrics.Answer;
 import onsite.rubrics.Finding;
 import onsite.rubrics.Quotes;
@@ -65,7 +65,7 @@ public record FriendForm(Subject subject, Reading reading) {
         return asks.replaceAll(" (?:If `\\w+` is no, so is this|Quote [^.]+|If it wouldn't, put [^.]+)\\.", "");
     }
 
-    /// @throws HttpErrorException if a question has no answer
+    /// @throws RefusalException if a question has no answer
     Reading read(Context form) {
         Map<Integer, Map<String, Finding>> findings = new HashMap<>();
         for (Sheet sheet : sheets()) {
@@ -84,7 +84,7 @@ public record FriendForm(Subject subject, Reading reading) {
         }
         if (!choice.matches("\\d{1,5}")
                 || Integer.parseInt(choice) >= sheet.sentences().size()) {
-            throw HttpErrors.unprocessable(
+            throw Refusals.invalid(
                     "You skipped a question",
                     "Go back, and answer every question about “"
                             + sheet.answer().title() + "”.");

@@ -11,9 +11,9 @@ import onsite.app.platform.answers.Subject;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.modelclient.LanguageModelClient;
 import onsite.app.platform.modelclient.LlmEndpoint;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.rounds.ReadingView;
 import onsite.app.platform.web.FormParams;
-import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.app.platform.web.Routes;
 import onsite.rubrics.Reader;
@@ -97,9 +97,9 @@ public final class ReadingPages implements Routes {
         LanguageModelClient model = readings.app()
                 .ownModel()
                 .get()
-                .orElseThrow(() -> HttpErrors.conflict("No language model", "Choose one in Setup first."));
+                .orElseThrow(() -> Refusals.conflict("No language model", "Choose one in Setup first."));
         if (!FormParams.field(context, "host").equals(model.server().recipient())) {
-            throw HttpErrors.conflict(
+            throw Refusals.conflict(
                     "Another server", "Setup has changed, so nothing was sent. Go back, and reload the page.");
         }
         server.start(user, subject, model);
@@ -164,7 +164,7 @@ public final class ReadingPages implements Routes {
                 return reading;
             }
             if (!isCurrent(context, reading)) {
-                throw HttpErrors.conflict(
+                throw Refusals.conflict(
                         "The answers have changed", "Go back, and reload the page to read the new ones.");
             }
             return new FriendForm(subject, reading).read(context);

@@ -7,8 +7,8 @@ import onsite.app.platform.answers.Subject;
 import onsite.app.platform.answers.SubjectSource;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.store.Journal;
-import onsite.app.platform.web.HttpErrors;
 import onsite.rubrics.ChatReading;
 import onsite.rubrics.Reader;
 import onsite.rubrics.Reading;
@@ -18,11 +18,11 @@ public record ReadingService(AppContext app, List<SubjectSource> sources) {
     /// Longer than any reply, even with a chat's prose around it.
     public static final int REPLY_MAX = 200_000;
 
-    /// @throws HttpErrorException if the person has no such subject
+    /// @throws RefusalException if the person has no such subject
     public Subject subject(UserContext user, String kind, String id) {
         return find(user, kind, id)
                 .orElseThrow(
-                        () -> HttpErrors.notFound("Nothing to read", "There are no finished answers at this address."));
+                        () -> Refusals.notFound("Nothing to read", "There are no finished answers at this address."));
     }
 
     public Optional<Subject> find(UserContext user, String kind, String id) {

@@ -12,10 +12,10 @@ import onsite.app.interview.mock.MockContext;
 import onsite.app.interview.mock.MockFormFields;
 import onsite.app.interview.mock.MockUserContext;
 import onsite.app.interview.mock.RoundExerciseRequest;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.rounds.MockEvent;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundState;
-import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.Routes;
 import onsite.exercise.InterviewerNotes.Question;
 import onsite.interviewer.CandidateMessage;
@@ -70,7 +70,7 @@ final class CandidateMessageRoutes implements Routes {
         } else {
             int number = MockFormFields.number(context, "question");
             if (!questions.containsKey(number)) {
-                throw HttpErrors.notFound("Not found", "There is no question " + number + ".");
+                throw Refusals.notFound("Not found", "There is no question " + number + ".");
             }
             new InterviewerTurn(request).answer(number);
         }
@@ -83,14 +83,13 @@ final class CandidateMessageRoutes implements Routes {
             case "" -> message;
             case "ask" -> message.asQuestion();
             case "explain" -> message.as(DialogueAct.STATEMENT);
-            default ->
-                throw HttpErrors.unprocessable("Unknown kind of message", "The field 'as' must be ask or explain.");
+            default -> throw Refusals.invalid("Unknown kind of message", "The field 'as' must be ask or explain.");
         };
     }
 
     private static void checkLimit(RoundExerciseRequest request) {
         if (request.item().asked().size() + request.item().approaches().size() >= MESSAGES_MAX) {
-            throw HttpErrors.conflict("Too many messages", "You can send up to " + MESSAGES_MAX + " messages.");
+            throw Refusals.conflict("Too many messages", "You can send up to " + MESSAGES_MAX + " messages.");
         }
     }
 
@@ -99,7 +98,7 @@ final class CandidateMessageRoutes implements Routes {
     private static void correct(RoundExerciseRequest request, int seq) {
         RoundExerciseState item = request.item();
         if (seq != item.latestSeq() || !item.reply(seq).correctable()) {
-            throw HttpErrors.conflict("Too late", TOO_LATE);
+            throw Refusals.conflict("Too late", TOO_LATE);
         }
         Optional<RoundExerciseState.Asked> asked = item.latestAsked();
         String text = asked.map(RoundExerciseState.Asked::text)
@@ -143,7 +142,7 @@ final class CandidateMessageRoutes implements Routes {
         if (context.formParam("correct") != null) {
             int seq = MockFormFields.number(context, "correct");
             if (request.item().latestAsked().filter(each -> each.seq() == seq).isEmpty()) {
-                throw HttpErrors.conflict("Too late", TOO_LATE);
+                throw Refusals.conflict("Too late", TOO_LATE);
             }
             boolean listening = request.item()
                     .reply(seq)
@@ -189,7 +188,7 @@ final class CandidateMessageRoutes implements Routes {
         int hints = request.brief().hints().size();
         int next = request.brief()
                 .nextHint(request.item()::hasHint)
-                .orElseThrow(() -> HttpErrors.conflict("No more hints", "You've seen all " + hints + " hints."));
+                .orElseThrow(() -> Refusals.conflict("No more hints", "You've seen all " + hints + " hints."));
         request.add(new MockEvent.Hint(request.index(), OptionalInt.of(next), false));
     }
 

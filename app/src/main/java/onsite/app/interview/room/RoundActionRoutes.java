@@ -13,10 +13,10 @@ import onsite.app.interview.mock.MockContext;
 import onsite.app.interview.mock.MockFormFields;
 import onsite.app.interview.mock.MockUserContext;
 import onsite.app.interview.mock.RoundExerciseRequest;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.rounds.CandidateTestChecker;
 import onsite.app.platform.rounds.MockEvent;
 import onsite.app.platform.rounds.RoundState;
-import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.Routes;
 import onsite.exercise.Problem;
 import onsite.exercise.interview.Grade;
@@ -67,7 +67,7 @@ public record RoundActionRoutes(MockContext mocks) implements Routes {
     private MockEvent stage(RoundExerciseRequest request) {
         int next = request.item().stage() + 1;
         if (next >= mocks.stages(request.item()).size()) {
-            throw HttpErrors.conflict("Last stage", "There is no stage after this one.");
+            throw Refusals.conflict("Last stage", "There is no stage after this one.");
         }
         return new MockEvent.Stage(request.index(), next);
     }
@@ -75,14 +75,14 @@ public record RoundActionRoutes(MockContext mocks) implements Routes {
     private MockEvent test(RoundExerciseRequest request) {
         Problem problem = request.problem();
         if (request.item().tests().size() >= TESTS_MAX) {
-            throw HttpErrors.conflict("Too many tests", "You can add up to " + TESTS_MAX + " tests.");
+            throw Refusals.conflict("Too many tests", "You can add up to " + TESTS_MAX + " tests.");
         }
         String text = MockFormFields.required(request.context(), "input", "an input");
         String expected = MockFormFields.required(request.context(), "expected", "the answer you expect");
         String input = mocks.app().inputCheck().inputs(problem, text, 1).getFirst();
         String trace = MockFormFields.text(request.context(), "trace");
         if (!trace.isEmpty() && !CandidateTestChecker.isTrace(trace)) {
-            throw HttpErrors.unprocessable(
+            throw Refusals.invalid(
                     "Trace too short",
                     "Go through your code on this input, and write down your variables at each step.");
         }
@@ -92,7 +92,7 @@ public record RoundActionRoutes(MockContext mocks) implements Routes {
     /// The page sends one `guess`. Scripts may send a grade for each criterion instead.
     private Optional<MockEvent> predict(Context context, RoundState round) {
         if (!round.ended() || round.guess().isPresent()) {
-            throw HttpErrors.conflict("Not now", "You can guess only once, after the round.");
+            throw Refusals.conflict("Not now", "You can guess only once, after the round.");
         }
         Optional<Grade> guess = Grade.of(MockFormFields.text(context, "guess"));
         Map<String, Grade> grades = guess.isPresent() ? Map.of() : MockFormFields.grades(context, mocks, round);
@@ -101,7 +101,7 @@ public record RoundActionRoutes(MockContext mocks) implements Routes {
 
     private Optional<MockEvent> grade(Context context, RoundState round) {
         if (round.guess().isEmpty()) {
-            throw HttpErrors.conflict("Not now", "Guess how it went first.");
+            throw Refusals.conflict("Not now", "Guess how it went first.");
         }
         return Optional.of(
                 new MockEvent.Graded(MockFormFields.grades(context, mocks, round), "self", Optional.empty()));

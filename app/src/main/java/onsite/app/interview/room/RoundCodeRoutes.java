@@ -14,6 +14,7 @@ import onsite.app.interview.mock.MockUserContext;
 import onsite.app.interview.mock.RoomPresenceRegistry;
 import onsite.app.interview.mock.RoundExerciseRequest;
 import onsite.app.platform.context.UserContext;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.rounds.MockEvent;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundPlan;
@@ -22,7 +23,6 @@ import onsite.app.platform.store.DraftKey;
 import onsite.app.platform.store.SubmissionId;
 import onsite.app.platform.submissions.DraftRequestHandler;
 import onsite.app.platform.text.RecordJson;
-import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.RequestBody;
 import onsite.app.platform.web.Routes;
 import onsite.coach.mock.StatedCost;
@@ -58,7 +58,7 @@ public record RoundCodeRoutes(MockContext mocks) implements Routes {
     private static Language language(@Nullable String id) {
         return Optional.ofNullable(id)
                 .flatMap(Language::of)
-                .orElseThrow(() -> HttpErrors.unprocessable("Unknown language", "Use " + Language.IDS + "."));
+                .orElseThrow(() -> Refusals.invalid("Unknown language", "Use " + Language.IDS + "."));
     }
 
     private void keep(Context context) {
@@ -109,19 +109,19 @@ public record RoundCodeRoutes(MockContext mocks) implements Routes {
         String source = RequestBody.text(body, "source");
         RoundExerciseState item = request.item();
         if (request.round().paused()) {
-            throw HttpErrors.conflict("Paused", "Resume the round before you run your code.");
+            throw Refusals.conflict("Paused", "Resume the round before you run your code.");
         }
         if (ownTests && item.plan().traced()) {
-            throw HttpErrors.conflict(
+            throw Refusals.conflict(
                     "Can't run code", "You can't run code in this round. Trace a test by hand, and then submit.");
         }
         if (item.approach().isEmpty()) {
             new InterviewerTurn(request).askForApproach();
-            throw HttpErrors.conflict("No approach yet", "First tell the interviewer how your code works.");
+            throw Refusals.conflict("No approach yet", "First tell the interviewer how your code works.");
         }
         if (!item.mayRun()) {
             new InterviewerTurn(request).askForTest();
-            throw HttpErrors.conflict("No test yet", "First add a test with the answer you expect.");
+            throw Refusals.conflict("No test yet", "First add a test with the answer you expect.");
         }
         List<String> inputs = item.tests().stream()
                 .map(RoundExerciseState.OwnTest::input)

@@ -13,12 +13,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
+import onsite.app.platform.refusal.RefusalException;
+import onsite.app.platform.refusal.RefusalReason;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.store.PersonId;
 import onsite.app.platform.text.RecordJson;
 import onsite.app.platform.web.FormParams;
-import onsite.app.platform.web.HttpErrorException;
-import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.RequestBody;
 import onsite.app.platform.web.RequestIdentity;
 import onsite.app.platform.web.Routes;
@@ -73,8 +74,7 @@ public record SpeakingPages(AppContext app, AudioBuffers recordings) implements 
         List<String> marks = context.queryParams("mark");
         byte[] samples = RequestBody.bytes(context, RequestBody.BYTES_MAX);
         if (samples.length % AudioBuffer.BYTES_PER_MILLI != 0) {
-            throw HttpErrors.unprocessable(
-                    "Invalid audio", "Send whole milliseconds of 16-bit samples, 16,000 per second.");
+            throw Refusals.invalid("Invalid audio", "Send whole milliseconds of 16-bit samples, 16,000 per second.");
         }
         var chunk = new AudioBuffers.AudioChunk(at(context), samples, marks);
         if (marks.contains("fresh")) {
@@ -86,8 +86,10 @@ public record SpeakingPages(AppContext app, AudioBuffers recordings) implements 
                 recordings.begin(user.journal(), subject, hearing(user, subject), chunk);
             }
         } catch (IOException e) {
-            throw new HttpErrorException(
-                    507, "Can't record", "Onsite can't store the recording: " + e.getMessage() + ".");
+            throw new RefusalException(
+                    RefusalReason.CANNOT_STORE,
+                    "Can't record",
+                    "Onsite can't store the recording: " + e.getMessage() + ".");
         }
         if (marks.contains("live")) {
             context.contentType("application/json").result(RecordJson.write(recordings.heard(person, subject, marks)));
@@ -104,32 +106,32 @@ public record SpeakingPages(AppContext app, AudioBuffers recordings) implements 
                 .filter(text -> text.matches("\\d{1,15}"))
                 .map(text -> Instant.ofEpochMilli(Long.parseLong(text)))
                 .filter(at -> Duration.between(at, app.now()).abs().compareTo(AGE_MAX) < 0)
-                .orElseThrow(() -> HttpErrors.unprocessable(
+                .orElseThrow(() -> Refusals.invalid(
                         "Wrong time", "This audio isn't from the last two minutes, so the recording has stopped."));
     }
 
-    /// @throws HttpErrorException if the subject can't be recorded now
+    /// @throws RefusalException if the subject can't be recorded now
     private SpeechToText hearing(UserContext user, String subject) {
         Optional<RoundState> round = new RecordedSessionLoader(app, user).round(subject);
         if (round.isEmpty()
                 && RecordedSessionLoader.exercise(subject)
                         .flatMap(user.exercises()::find)
                         .isEmpty()) {
-            throw HttpErrors.notFound("Nothing to record", "There's no round, story or question with this id.");
+            throw Refusals.notFound("Nothing to record", "There's no round, story or question with this id.");
         }
         if (round.filter(it -> it.runningSince().isEmpty()).isPresent()) {
-            throw HttpErrors.conflict("Not running", "The round is paused or over, so the recording has stopped.");
+            throw Refusals.conflict("Not running", "The round is paused or over, so the recording has stopped.");
         }
         if (round.filter(it ->
                         it.used(app.now()).minusMinutes(it.plan().minutes()).compareTo(OVERTIME_MAX) > 0)
                 .isPresent()) {
-            throw HttpErrors.conflict(
+            throw Refusals.conflict(
                     "This round has run too long",
                     "The round is more than an hour over its time, so Onsite doesn't record it.");
         }
         return model(app)
                 .map(SpeechToText::new)
                 .orElseThrow(() ->
-                        HttpErrors.conflict("No model", "Recording needs the speech model. You can get it in Setup."));
+                        Refusals.conflict("No model", "Recording needs the speech model. You can get it in Setup."));
     }
 }

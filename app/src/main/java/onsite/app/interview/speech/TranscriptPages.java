@@ -12,11 +12,11 @@ import java.util.Optional;
 import java.util.Set;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.store.Journal;
 import onsite.app.platform.store.Transcript;
 import onsite.app.platform.store.TranscriptStore;
-import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.app.platform.web.Routes;
 
@@ -61,7 +61,7 @@ record TranscriptPages(AppContext app, AudioBuffers recordings) implements Route
 
     private void page(Context context) {
         TranscriptView view = view(context)
-                .orElseThrow(() -> HttpErrors.notFound(
+                .orElseThrow(() -> Refusals.notFound(
                         "No transcript", "Nothing was recorded here, or you deleted the transcript."));
 
         app.show(

@@ -8,8 +8,8 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import onsite.app.platform.context.AppContext;
+import onsite.app.platform.refusal.RefusalException;
 import onsite.app.platform.store.PersonId;
-import onsite.app.platform.web.HttpErrorException;
 import onsite.exercise.Judgement;
 import onsite.exercise.Problem;
 import onsite.exercise.Signature;
@@ -43,7 +43,7 @@ record ClaimCheck(AppContext app, TutorJudge judge, PersonId person, CodeEvidenc
         String input;
         try {
             input = app.inputCheck().inputs(problem, typed, 1).getFirst();
-        } catch (HttpErrorException e) {
+        } catch (RefusalException e) {
             throw new RefutedClaimException("The reply named an invalid input. " + e.getMessage());
         }
         boolean isFollowUp = judge.isFollowUp(person, problem, input);

@@ -9,10 +9,10 @@ import onsite.app.platform.context.Feature;
 import onsite.app.platform.context.PracticeCode;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.modelclient.LanguageModelClient;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.store.JournalEntry;
 import onsite.app.platform.web.EraseLink;
 import onsite.app.platform.web.FormParams;
-import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.PageLayout;
 import onsite.app.platform.web.RouteAccess;
 import onsite.app.platform.web.Routes;
@@ -73,7 +73,7 @@ public record TutorRoutes(AppContext app, List<Feature> features, TutorJudge jud
     private static Optional<TutorView.Pending> takePasted(
             TutorConversation conversation, String question, String pasted) {
         if (TutorTurn.parse(pasted).filter(turn -> !turn.words().equals("…")).isEmpty()) {
-            throw HttpErrors.unprocessable(
+            throw Refusals.invalid(
                     "Not a reply", "That isn't the chat's JSON reply. Copy all of it, from the first { to the last }.");
         }
         try {
@@ -118,7 +118,7 @@ public record TutorRoutes(AppContext app, List<Feature> features, TutorJudge jud
                     : TutorLine.plain(conversation.take(turn, "your assistant", false));
             request.contentType("text/plain; charset=utf-8").result(text);
         } catch (RefutedClaimException e) {
-            throw HttpErrors.unprocessable("Not shown", TutorConversation.correction(e));
+            throw Refusals.invalid("Not shown", TutorConversation.correction(e));
         }
     }
 }

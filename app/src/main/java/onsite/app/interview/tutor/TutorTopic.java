@@ -9,11 +9,11 @@ import onsite.app.platform.context.PracticeCode;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.lessons.Lesson;
 import onsite.app.platform.lessons.LessonCatalog;
+import onsite.app.platform.refusal.RefusalException;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.roundformats.InterviewScript;
 import onsite.app.platform.web.FormParams;
-import onsite.app.platform.web.HttpErrorException;
-import onsite.app.platform.web.HttpErrors;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.ExerciseInfo;
 import onsite.exercise.Language;
@@ -32,11 +32,11 @@ record TutorTopic(
 
     /// Finds the topic in a request's path.
     ///
-    /// @throws HttpErrorException if there is none, or a mock round is open
+    /// @throws RefusalException if there is none, or a mock round is open
     static TutorTopic of(AppContext app, List<Feature> features, UserContext user, Context request) {
         ExerciseId id = id(request.pathParam("topic"));
         if (user.practice().rounds().isAnyOpen(app.now()) || user.withholdsAnswer(id)) {
-            throw HttpErrors.conflict(
+            throw Refusals.conflict(
                     "No tutor", "The tutor is off until your mock round is over. You can finish it on the Mock page.");
         }
         // The page has what the candidate can see, such as a debrief, and nothing that's still hidden.
@@ -81,8 +81,8 @@ record TutorTopic(
         }
     }
 
-    private static HttpErrorException unknown() {
-        return HttpErrors.notFound(
+    private static RefusalException unknown() {
+        return Refusals.notFound(
                 "No such exercise",
                 "Onsite has no exercise or lesson with this id. Ids look like two-sum or lesson:hashing.");
     }

@@ -1,6 +1,5 @@
 package onsite.app.platform.authoring;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -13,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.app.platform.registry.ContentCheckTask.Inputs;
+import onsite.app.platform.text.Json;
 import onsite.catalog.file.Sha256Builder;
 import onsite.codebase.squash.SquashCatalog;
 import onsite.judge.tests.CpuLimitCalibrator;
@@ -28,7 +28,6 @@ import org.slf4j.LoggerFactory;
 /// invalidated; after a change, the old key is simply never looked up.
 final class PassedCheckCache {
     private static final Logger log = LoggerFactory.getLogger(PassedCheckCache.class);
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     /// @param day an ISO 8601 date
     record Pass(String day, List<String> warnings, List<String> facts) {}
@@ -80,7 +79,7 @@ final class PassedCheckCache {
     /// Empty on a cache miss, or if the entry is corrupt.
     Optional<ContentCheckResult> find(String key) {
         try {
-            Pass pass = JSON.readValue(Files.readAllBytes(folder.resolve(key)), Pass.class);
+            Pass pass = Json.MAPPER.readValue(Files.readAllBytes(folder.resolve(key)), Pass.class);
             var facts = new ArrayList<>(pass.facts());
             facts.add("proved on " + pass.day() + ", and unchanged since; --again repeats it");
             return Optional.of(ContentCheckResult.passed(pass.warnings(), facts));
@@ -92,7 +91,7 @@ final class PassedCheckCache {
     void remember(String key, ContentCheckResult proof) {
         var pass = new Pass(LocalDate.now(clock).toString(), proof.warnings(), proof.facts());
         try {
-            CacheFile.write(folder.resolve(key), JSON.writeValueAsBytes(pass));
+            CacheFile.write(folder.resolve(key), Json.MAPPER.writeValueAsBytes(pass));
         } catch (IOException e) {
             log.warn("a proof can't be remembered in {}: {}", folder, e.getMessage());
         }

@@ -7,6 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import onsite.app.platform.refusal.RefusalException;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.store.Erasable;
 import onsite.app.platform.store.ExerciseNote;
 import onsite.app.platform.store.JournalEntries;
@@ -14,8 +16,6 @@ import onsite.app.platform.store.JournalEntry;
 import onsite.app.platform.store.JournalEntryKind;
 import onsite.app.platform.web.EraseLink;
 import onsite.app.platform.web.FormParams;
-import onsite.app.platform.web.HttpErrorException;
-import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.NotePanel;
 import onsite.app.platform.web.TypedMarkdown;
 import onsite.exercise.ExerciseId;
@@ -88,17 +88,17 @@ public record Notebook(UserContext user) {
                 note.isPresent() ? EraseLink.note(id) : ""));
     }
 
-    /// @throws HttpErrorException if it's the name of a hidden note's draft
+    /// @throws RefusalException if it's the name of a hidden note's draft
     public void requireVisibleDraft(String name) {
         if (name.startsWith(DRAFT)) {
             user.exercises().inOrder(Set.of(name.substring(DRAFT.length()))).forEach(each -> require(each.id()));
         }
     }
 
-    /// @throws HttpErrorException while the note is hidden
+    /// @throws RefusalException while the note is hidden
     public NotePanel require(ExerciseId id) {
         return panel(id)
-                .orElseThrow(() -> HttpErrors.conflict(
+                .orElseThrow(() -> Refusals.conflict(
                         "Hidden during your mock round",
                         "Your note is hidden until your mock round on this exercise is over."));
     }

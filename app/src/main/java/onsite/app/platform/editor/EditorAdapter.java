@@ -1,10 +1,10 @@
 package onsite.app.platform.editor;
 
-import io.javalin.http.HttpStatus;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import onsite.app.platform.practice.Recommendation;
+import onsite.app.platform.refusal.RefusalReason;
 import onsite.app.platform.report.GradedSubmission;
 import onsite.app.platform.report.Report;
 import onsite.app.platform.rounds.TimedStages;
@@ -121,7 +121,7 @@ public interface EditorAdapter<E> {
     }
 
     /// The response to a hint that's requested out of order. Override it only to keep a released status.
-    default HttpStatus earlyHintStatus() {
-        return HttpStatus.CONFLICT;
+    default RefusalReason earlyHintRefusal() {
+        return RefusalReason.CONFLICT;
     }
 }

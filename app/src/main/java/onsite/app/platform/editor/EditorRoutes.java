@@ -13,6 +13,8 @@ import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.PracticeCode;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.context.Workspace;
+import onsite.app.platform.refusal.RefusalException;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.registry.ExerciseStage;
 import onsite.app.platform.rounds.RoundExerciseState;
@@ -22,8 +24,6 @@ import onsite.app.platform.store.HintLog.Help;
 import onsite.app.platform.store.StoredSubmission;
 import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.Html;
-import onsite.app.platform.web.HttpErrorException;
-import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.Markdown;
 import onsite.app.platform.web.Routes;
 import onsite.exercise.ExerciseId;
@@ -206,10 +206,8 @@ public record EditorRoutes<E>(AppContext app, String kind, EditorAdapter<E> task
                 guidance.hints().stream().map(StageHints.Hint::number).toList();
         int position = position(context, numbers, "hint");
         if (position > guidance.shown(request.revealed())) {
-            throw new HttpErrorException(
-                    task.earlyHintStatus().getCode(),
-                    "Too early",
-                    "Hints come one at a time. Open the previous one first.");
+            throw new RefusalException(
+                    task.earlyHintRefusal(), "Too early", "Hints come one at a time. Open the previous one first.");
         }
         if (context.formParam("mistake") == null || !nameMistake(request)) {
             record(request, Help.HINT, numbers.get(position));
@@ -221,8 +219,7 @@ public record EditorRoutes<E>(AppContext app, String kind, EditorAdapter<E> task
     private void findMistake(Context context) throws InterruptedException {
         EditorRequest<E> request = request(context);
         if (!nameMistake(request)) {
-            throw HttpErrors.unprocessable(
-                    "No match", "Onsite didn't recognize a new mistake in your code. Try the tutor.");
+            throw Refusals.invalid("No match", "Onsite didn't recognize a new mistake in your code. Try the tutor.");
         }
         redirect(request, "#interview");
     }
@@ -240,7 +237,7 @@ public record EditorRoutes<E>(AppContext app, String kind, EditorAdapter<E> task
     private static int position(Context context, List<Integer> numbers, String noun) {
         int position = numbers.stream().map(String::valueOf).toList().indexOf(context.pathParam("index"));
         if (position < 0) {
-            throw HttpErrors.notFound("Not found", "There's no " + noun + " with this number.");
+            throw Refusals.notFound("Not found", "There's no " + noun + " with this number.");
         }
         return position;
     }
@@ -295,7 +292,7 @@ public record EditorRoutes<E>(AppContext app, String kind, EditorAdapter<E> task
         StagedAttempt attempt = attempt(user, id, task.stages(exercise).size());
         Optional<Integer> number = ExerciseStage.number(submitted, attempt.stages());
         if (number.isEmpty() || !ExerciseStage.whole(submitted).equals(id)) {
-            throw HttpErrors.notFound("No such submission", "This exercise has no submission at this address.");
+            throw Refusals.notFound("No such submission", "This exercise has no submission at this address.");
         }
         int stage = number.get();
         Language language = stored.submission().language();

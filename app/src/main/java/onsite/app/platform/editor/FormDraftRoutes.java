@@ -4,9 +4,9 @@ import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.store.DraftKey;
 import onsite.app.platform.submissions.DraftRequestHandler;
-import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.PageDraft;
 import onsite.app.platform.web.Routes;
 
@@ -37,7 +37,7 @@ public record FormDraftRoutes(AppContext app) implements Routes {
     private static DraftKey.OfText key(Context context) {
         String name = context.pathParam("name");
         if (!DraftKey.OfText.isFormName(name)) {
-            throw HttpErrors.notFound("No such form", "No form has this name.");
+            throw Refusals.notFound("No such form", "No form has this name.");
         }
         return DraftKey.OfText.form(name);
     }

@@ -1,7 +1,6 @@
 package onsite.app.platform.modelclient;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -9,6 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import onsite.app.platform.modelclient.LanguageModelClient.Message;
+import onsite.app.platform.text.Json;
 
 /// A server's response to a chat request.
 ///
@@ -18,7 +18,6 @@ import onsite.app.platform.modelclient.LanguageModelClient.Message;
 /// @param promptTokens how many tokens the model read; 0 if the server doesn't say
 /// @param ollama whether Ollama sent it
 record ChatCompletion(String text, boolean cutOff, boolean filtered, long promptTokens, boolean ollama) {
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     /// Many chat templates put the opening tag into the prompt, so a closing tag alone ends the thoughts, too.
     private static final Pattern THOUGHTS = Pattern.compile(
@@ -34,7 +33,7 @@ record ChatCompletion(String text, boolean cutOff, boolean filtered, long prompt
     static Optional<ChatCompletion> parse(String body) {
         JsonNode response;
         try {
-            response = JSON.readTree(body);
+            response = Json.MAPPER.readTree(body);
         } catch (IOException e) {
             return Optional.empty();
         }

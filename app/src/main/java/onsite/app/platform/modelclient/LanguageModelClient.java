@@ -1,6 +1,5 @@
 package onsite.app.platform.modelclient;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -19,6 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import onsite.app.platform.outbound.OutboundHttp;
+import onsite.app.platform.text.Json;
 import onsite.rubrics.ServerReading;
 
 /// A client for OpenAI-compatible chat completions. It never follows a redirect, so the key only goes to the address
@@ -27,7 +27,6 @@ import onsite.rubrics.ServerReading;
 /// @param patience the timeout for a whole reply, including retries
 /// @param tokensMax the limit for a reply, including the model's thoughts
 public record LanguageModelClient(LlmEndpoint server, Duration patience, int tokensMax) {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final int RESPONSE_BYTES_MAX = 1 << 20;
 
     /// The time limit in Setup is for one short remark, and a reading is much longer.
@@ -121,8 +120,9 @@ public record LanguageModelClient(LlmEndpoint server, Duration patience, int tok
     }
 
     private ObjectNode body(List<Message> messages) {
-        ObjectNode body = JSON.createObjectNode().put("model", server.model()).put("stream", false);
-        return body.set("messages", JSON.valueToTree(messages));
+        ObjectNode body =
+                Json.MAPPER.createObjectNode().put("model", server.model()).put("stream", false);
+        return body.set("messages", Json.MAPPER.valueToTree(messages));
     }
 
     private ProviderResponse post(ObjectNode body, long deadline) throws Unavailable {
@@ -136,7 +136,7 @@ public record LanguageModelClient(LlmEndpoint server, Duration patience, int tok
                 }
                 connection.setDoOutput(true);
                 try (OutputStream out = connection.getOutputStream()) {
-                    out.write(JSON.writeValueAsBytes(body));
+                    out.write(Json.MAPPER.writeValueAsBytes(body));
                 }
                 return read(connection, deadline);
             } finally {

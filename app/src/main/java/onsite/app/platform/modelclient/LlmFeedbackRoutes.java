@@ -5,8 +5,8 @@ import io.javalin.http.Context;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.web.FormParams;
-import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.app.platform.web.Routes;
 import onsite.app.platform.web.Templates;
@@ -33,7 +33,7 @@ public record LlmFeedbackRoutes(LanguageModelSettings own, Templates templates) 
 
     private void comment(Context context) {
         LanguageModelClient model =
-                own.get().orElseThrow(() -> HttpErrors.conflict("No language model", "Choose one in Setup first."));
+                own.get().orElseThrow(() -> Refusals.conflict("No language model", "Choose one in Setup first."));
         String question = FormParams.text(context, "question", ANSWER_MAX);
         Rubric rubric = AnswerType.STORY.rubric();
         var request = new TurnRequest(
@@ -43,7 +43,7 @@ public record LlmFeedbackRoutes(LanguageModelSettings own, Templates templates) 
                 "",
                 List.of(new Exchange(question, FormParams.text(context, "answer", ANSWER_MAX))));
         TurnDecision decision = ModelTurns.ask(model, request);
-        Turn turn = decision.turn().orElseThrow(() -> HttpErrors.unavailable("No comments", decision.failure()));
+        Turn turn = decision.turn().orElseThrow(() -> Refusals.unavailable("No comments", decision.failure()));
         Comment comment = turn.speech()
                 .filter(speech -> !speech.words().isEmpty())
                 .map(speech -> new Comment(decision.model(), speech.words()))

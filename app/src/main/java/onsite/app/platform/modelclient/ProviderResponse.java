@@ -1,7 +1,6 @@
 package onsite.app.platform.modelclient;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import java.io.IOException;
 import java.time.Duration;
@@ -13,12 +12,12 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import onsite.app.platform.text.Json;
 
 /// An HTTP response from a model's provider, and what it says about a failure.
 ///
 /// @param headers by their names in lowercase
 record ProviderResponse(int httpStatus, Map<String, String> headers, String body) {
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     /// The status that the provider means. OpenRouter sends 200 as soon as the model starts, and reports a later
     /// failure in the body.
@@ -119,7 +118,7 @@ record ProviderResponse(int httpStatus, Map<String, String> headers, String body
     /// Gemini wraps an error in a list.
     private JsonNode json() {
         try {
-            JsonNode json = JSON.readTree(body);
+            JsonNode json = Json.MAPPER.readTree(body);
             return json.isArray() ? json.path(0) : json;
         } catch (IOException e) {
             return MissingNode.getInstance();

@@ -9,13 +9,13 @@ import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.function.Function;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.store.CustomExercise;
 import onsite.app.platform.store.PracticeEntry;
 import onsite.app.platform.store.PracticeEntryLog;
 import onsite.app.platform.text.DurationFormat;
 import onsite.app.platform.web.FormParams;
-import onsite.app.platform.web.HttpErrors;
 import onsite.coach.memory.Rating;
 import onsite.coach.memory.ReviewState;
 import onsite.coach.memory.StudyDay;
@@ -63,8 +63,7 @@ public record SelfRatingService(PracticeHistory history, PracticeEntryLog log, C
         Rating rating = FormParams.rating(context);
         int minutes = FormParams.integer(context, "minutes");
         if (minutes < 1 || minutes > CustomExercise.MINUTES_MAX) {
-            throw HttpErrors.unprocessable(
-                    "Too long", "An exercise takes 1 to " + CustomExercise.MINUTES_MAX + " minutes.");
+            throw Refusals.invalid("Too long", "An exercise takes 1 to " + CustomExercise.MINUTES_MAX + " minutes.");
         }
         if (times(exercise) == FormParams.integer(context, "times")) { // sent twice counts once
             log.add(PracticeEntry.rated(exercise.id(), rating, Duration.ofMinutes(minutes), clock.instant()));

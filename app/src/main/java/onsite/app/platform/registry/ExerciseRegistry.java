@@ -214,7 +214,7 @@ public final class ExerciseRegistry {
                         : InterviewSkillArea.of(exercise).label());
     }
 
-    /// @throws HttpErrorException if there is none, as [ExercisesOfType#named] does
+    /// @throws RefusalException if there is none, as [ExercisesOfType#named] does
     public ExerciseInfo named(String kind, String slug) {
         return exercisesOfType(kind).orElseThrow().named(slug);
     }

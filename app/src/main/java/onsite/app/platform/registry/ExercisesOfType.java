@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import onsite.app.platform.web.HttpErrorException;
-import onsite.app.platform.web.HttpErrors;
+import onsite.app.platform.refusal.RefusalException;
+import onsite.app.platform.refusal.Refusals;
 import onsite.catalog.text.ErrorText;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.ExerciseInfo;
@@ -49,7 +49,7 @@ public record ExercisesOfType(
 
     /// The exercise with this slug.
     ///
-    /// @throws HttpErrorException if there is none; the message suggests the closest slug
+    /// @throws RefusalException if there is none; the message suggests the closest slug
     public ExerciseInfo named(String slug) {
         Map<String, Slug> names = new HashMap<>();
         for (ExerciseInfo exercise : exercises.get()) {
@@ -62,7 +62,7 @@ public record ExercisesOfType(
                     .forEach(alias -> names.putIfAbsent(alias, exercise.id().slug()));
         }
         String noun = kind.equals(ExerciseId.OWN) ? "exercise" : kind;
-        throw HttpErrors.notFound(
+        throw Refusals.notFound(
                 "No such " + noun,
                 "There's no "
                         + noun

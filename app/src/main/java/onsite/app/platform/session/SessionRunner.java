@@ -11,6 +11,7 @@ import java.util.function.Function;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.context.Workspace;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.rounds.MockRoundLinker;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundPlan;
@@ -20,7 +21,6 @@ import onsite.app.platform.session.SessionType.StartPage;
 import onsite.app.platform.store.SubmissionId;
 import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.FormattedTime;
-import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.app.platform.web.Routes;
 import onsite.coach.session.SessionState;
@@ -179,7 +179,7 @@ public record SessionRunner<V, S extends SessionState>(AppContext app, String ki
     private void guess(Context request, GuessStep<V, S> step) {
         Session<V, S> session = load(request);
         Grade guess = Grade.of(FormParams.field(request, "guess"))
-                .orElseThrow(() -> HttpErrors.unprocessable("No such grade", "Choose one of the four grades."));
+                .orElseThrow(() -> Refusals.invalid("No such grade", "Choose one of the four grades."));
         if (session.state().isOver() && session.state().guess().isEmpty()) {
             reveal(
                     app.user(request),

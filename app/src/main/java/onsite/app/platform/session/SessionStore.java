@@ -8,6 +8,8 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import onsite.app.platform.refusal.RefusalException;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.rounds.MockRoundLinker;
 import onsite.app.platform.rounds.RoundExerciseState;
@@ -19,8 +21,6 @@ import onsite.app.platform.store.SessionEventLog;
 import onsite.app.platform.store.SessionEventLog.StoredEvent;
 import onsite.app.platform.store.SessionEventLog.StoredSession;
 import onsite.app.platform.store.SubmissionId;
-import onsite.app.platform.web.HttpErrorException;
-import onsite.app.platform.web.HttpErrors;
 import onsite.coach.session.SessionResult;
 import onsite.coach.session.SessionScore;
 import onsite.coach.session.SessionState;
@@ -93,11 +93,11 @@ public record SessionStore<V, S extends SessionState>(
         return log().find(id).flatMap(this::replay);
     }
 
-    /// @throws HttpErrorException if the person has no such session of this exercise
+    /// @throws RefusalException if the person has no such session of this exercise
     public Session<V, S> get(String id) {
         return SubmissionId.of(id)
                 .flatMap(this::find)
-                .orElseThrow(() -> HttpErrors.notFound("No such attempt", "This attempt doesn't exist."));
+                .orElseThrow(() -> Refusals.notFound("No such attempt", "This attempt doesn't exist."));
     }
 
     /// Newest first. Replays each session when the stream reaches it.

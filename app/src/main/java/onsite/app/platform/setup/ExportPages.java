@@ -10,9 +10,9 @@ import java.nio.file.Path;
 import java.util.concurrent.Semaphore;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.PerPersonCache;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.rounds.ImportedRoundValidator;
 import onsite.app.platform.store.ExportArchive;
-import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.RequestIdentity;
 import onsite.app.platform.web.Routes;
 
@@ -37,7 +37,7 @@ public final class ExportPages implements Routes {
     private void write(Context context) {
         Semaphore free = exporting.of(app.user(context));
         if (!free.tryAcquire()) {
-            throw HttpErrors.tooMany("Export in progress", "Another export is in progress. Try again in a moment.");
+            throw Refusals.tooMany("Export in progress", "Another export is in progress. Try again in a moment.");
         }
         try {
             send(context);

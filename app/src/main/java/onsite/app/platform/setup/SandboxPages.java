@@ -3,10 +3,11 @@ package onsite.app.platform.setup;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import io.javalin.http.HttpStatus;
+import onsite.app.platform.refusal.RefusalException;
+import onsite.app.platform.refusal.RefusalReason;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.submissions.UnsandboxedRunConsent;
 import onsite.app.platform.terminal.BadInputException;
-import onsite.app.platform.web.HttpErrorException;
-import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.RouteAccess;
 import onsite.app.platform.web.Routes;
 
@@ -20,7 +21,7 @@ public record SandboxPages(UnsandboxedRunConsent waiver) implements Routes {
 
     private void withdraw() {
         if (waiver.isGivenByVariable()) {
-            throw HttpErrors.conflict(
+            throw Refusals.conflict(
                     "Allowed at startup",
                     "Onsite was started with " + UnsandboxedRunConsent.VARIABLE + "=yes. Restart it without that.");
         }
@@ -31,7 +32,7 @@ public record SandboxPages(UnsandboxedRunConsent waiver) implements Routes {
         try {
             save.run();
         } catch (BadInputException e) {
-            throw new HttpErrorException(507, "Not saved", String.valueOf(e.getMessage()));
+            throw new RefusalException(RefusalReason.CANNOT_STORE, "Not saved", String.valueOf(e.getMessage()));
         }
         context.redirect("/setup", HttpStatus.SEE_OTHER);
     }

@@ -14,6 +14,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.app.platform.text.DisplaySanitizer;
+import onsite.app.platform.text.Json;
 import onsite.app.platform.text.RecordJson;
 import onsite.exercise.ComplexityClass;
 import onsite.exercise.ExerciseId;
@@ -28,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Converts structured values to and from columns: JSON, or a keyword.
 final class ColumnCodecs {
-    static final ObjectMapper JSON = new ObjectMapper();
+    static final ObjectMapper JSON = Json.MAPPER;
 
     private ColumnCodecs() {}
 

@@ -3,8 +3,9 @@ package onsite.app.platform.submissions;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import onsite.app.platform.web.HttpErrorException;
-import onsite.app.platform.web.HttpErrors;
+import onsite.app.platform.refusal.RefusalException;
+import onsite.app.platform.refusal.RefusalReason;
+import onsite.app.platform.refusal.Refusals;
 import onsite.catalog.InputNotation;
 import onsite.catalog.InputNotationException;
 import onsite.exercise.Problem;
@@ -19,13 +20,13 @@ public interface CustomInputValidator {
     /// Parses and validates one or more typed inputs.
     ///
     /// @return canonical JSON
-    /// @throws HttpErrorException with a message that says what to write instead
+    /// @throws RefusalException with a message that says what to write instead
     default List<String> inputs(Problem problem, String text, int inputsMax) {
         try {
             String sample = problem.examples().getFirst().input();
             List<String> inputs = InputNotation.parseInputs(problem.signature(), sample, text);
             if (inputs.size() > inputsMax) {
-                throw HttpErrors.unprocessable(
+                throw Refusals.invalid(
                         "Too many inputs",
                         inputsMax == 1
                                 ? "Enter one input at a time."
@@ -34,17 +35,18 @@ public interface CustomInputValidator {
             for (String input : inputs) {
                 Optional<String> complaint = complaint(problem, input);
                 if (complaint.isPresent()) {
-                    throw HttpErrors.unprocessable("Invalid input", complaint.get());
+                    throw Refusals.invalid("Invalid input", complaint.get());
                 }
             }
             return inputs;
         } catch (InputNotationException e) {
-            throw HttpErrors.unprocessable("Invalid input", "Line " + e.line() + ": " + e.sentence());
+            throw Refusals.invalid("Invalid input", "Line " + e.line() + ": " + e.sentence());
         } catch (BrokenPackageException | IOException e) {
-            throw new HttpErrorException(500, "Broken problem", "Onsite couldn't check this input: " + e.getMessage());
+            throw new RefusalException(
+                    RefusalReason.BROKEN, "Broken problem", "Onsite couldn't check this input: " + e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw HttpErrors.unavailable("Unavailable", "Onsite is shutting down.");
+            throw Refusals.unavailable("Unavailable", "Onsite is shutting down.");
         }
     }
 }

@@ -13,6 +13,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.store.DatabaseDownException;
 import onsite.app.platform.store.DatabasePubSub;
 import onsite.app.platform.store.JudgeJobQueue;
@@ -24,7 +25,6 @@ import onsite.app.platform.store.Store;
 import onsite.app.platform.store.StoredSubmission;
 import onsite.app.platform.store.StoredSubmission.Judged;
 import onsite.app.platform.store.SubmissionId;
-import onsite.app.platform.web.HttpErrors;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
 import onsite.exercise.Submission;
@@ -120,14 +120,14 @@ final class DatabaseJudgingQueue implements JudgingQueue {
     @Override
     public void admit() {
         if (closed) {
-            throw HttpErrors.unavailable("Unavailable", "This server is shutting down. Submit again in a moment.");
+            throw Refusals.unavailable("Unavailable", "This server is shutting down. Submit again in a moment.");
         }
     }
 
     /// Throws if the user has too many waiting, which rolls the transaction back.
     private void addJob(SubmissionId id, Submission submission) {
         if (jobs.add(id, submission, self.edition()) > WAITING_MAX) {
-            throw HttpErrors.tooMany(
+            throw Refusals.tooMany(
                     "Too many submissions",
                     WAITING_MAX + " of your submissions are already waiting. Submit again in a moment.");
         }

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.RejectedExecutionException;
+import onsite.app.platform.refusal.RefusalException;
 import onsite.app.platform.store.PersonId;
-import onsite.app.platform.web.HttpErrorException;
 import onsite.exercise.Grader;
 import onsite.exercise.Judgement.CompilerMessage;
 import onsite.exercise.Language;
@@ -43,7 +43,7 @@ public final class DraftChecker {
         }
         try {
             return queue.run(person, () -> check(person, draft));
-        } catch (HttpErrorException e) {
+        } catch (RefusalException e) {
             throw new RejectedExecutionException(e);
         } catch (ExecutionException e) { // a submission will report this
             log.debug("a draft could not be checked", e);

@@ -15,6 +15,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import onsite.app.platform.refusal.RefusalException;
+import onsite.app.platform.refusal.RefusalReason;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.store.Draft;
 import onsite.app.platform.store.Draft.Origin;
@@ -25,8 +28,6 @@ import onsite.app.platform.store.Journal;
 import onsite.app.platform.store.StoredSubmission;
 import onsite.app.platform.store.SubmissionHistory;
 import onsite.app.platform.web.FormParams;
-import onsite.app.platform.web.HttpErrorException;
-import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.JsonResponses;
 import onsite.app.platform.web.PageDraft;
 import onsite.app.platform.web.RequestBody;
@@ -83,14 +84,14 @@ public final class DraftRequestHandler {
         List<Text> before = new ArrayList<>();
         for (JsonNode each : body.path("before")) {
             if (!(each instanceof ObjectNode object) || before.size() == DraftStore.EARLIER_MAX) {
-                throw HttpErrors.unprocessable(
+                throw Refusals.invalid(
                         "Invalid draft", "'before' must be a list of at most " + DraftStore.EARLIER_MAX + " objects.");
             }
             before.add(text(object));
         }
         boolean versioned = body.has("writer");
         if (versioned && !body.path("edit").isIntegralNumber()) {
-            throw HttpErrors.badRequest(
+            throw Refusals.malformed(
                     "Invalid draft",
                     "A draft with a 'writer' also needs 'edit', a whole number that grows with each save.");
         }
@@ -110,7 +111,7 @@ public final class DraftRequestHandler {
     private static String writer(ObjectNode body) {
         String writer = RequestBody.text(body, "writer");
         if (writer.length() > WRITER_CHARACTERS_MAX) {
-            throw HttpErrors.unprocessable(
+            throw Refusals.invalid(
                     "Invalid draft", "'writer' can have at most " + WRITER_CHARACTERS_MAX + " characters.");
         }
         return writer;
@@ -119,8 +120,8 @@ public final class DraftRequestHandler {
     private static Text text(ObjectNode body) {
         String source = RequestBody.text(body, "source");
         if (source.getBytes(StandardCharsets.UTF_8).length > Submission.SOURCE_BYTES_MAX) {
-            throw new HttpErrorException(
-                    413,
+            throw new RefusalException(
+                    RefusalReason.TOO_LARGE,
                     "Draft too large",
                     "This text is larger than "
                             + Submission.SOURCE_BYTES_MAX / 1024
@@ -133,7 +134,7 @@ public final class DraftRequestHandler {
     public void get(Context context, DraftKey.OfCode editor, ExerciseId exercise) {
         lock.require(editor, exercise);
         Draft draft = drafts.find(editor)
-                .orElseThrow(() -> HttpErrors.notFound(
+                .orElseThrow(() -> Refusals.notFound(
                         "No draft",
                         "There is no draft of %s in %s."
                                 .formatted(editor.place(), editor.language().id())));

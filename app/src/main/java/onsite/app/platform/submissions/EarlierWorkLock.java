@@ -3,13 +3,13 @@ package onsite.app.platform.submissions;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
+import onsite.app.platform.refusal.RefusalException;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.registry.ExerciseStage;
 import onsite.app.platform.rounds.MockRoundHistory;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.store.DraftKey;
 import onsite.app.platform.store.StoredSubmission;
-import onsite.app.platform.web.HttpErrorException;
-import onsite.app.platform.web.HttpErrors;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
 import onsite.exercise.Slug;
@@ -43,7 +43,7 @@ public record EarlierWorkLock(MockRoundHistory rounds, Clock clock) {
                 .orElse(true);
     }
 
-    /// @throws HttpErrorException if it's hidden
+    /// @throws RefusalException if it's hidden
     StoredSubmission require(StoredSubmission stored) {
         refuseUnless(shows(stored));
         return stored;
@@ -55,7 +55,7 @@ public record EarlierWorkLock(MockRoundHistory rounds, Clock clock) {
 
     private static void refuseUnless(boolean shown) {
         if (!shown) {
-            throw HttpErrors.conflict("Hidden during your mock round", REASON);
+            throw Refusals.conflict("Hidden during your mock round", REASON);
         }
     }
 

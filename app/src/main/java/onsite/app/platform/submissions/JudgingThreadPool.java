@@ -10,9 +10,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import onsite.app.platform.refusal.RefusalException;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.store.SubmissionId;
-import onsite.app.platform.web.HttpErrorException;
-import onsite.app.platform.web.HttpErrors;
 import onsite.exercise.Grader;
 import onsite.exercise.Judgement;
 import onsite.exercise.Submission;
@@ -35,14 +35,13 @@ final class JudgingThreadPool implements AutoCloseable {
     private final Map<SubmissionId, JudgingEventBroadcaster> all = new HashMap<>();
     private boolean closing;
 
-    /// @throws HttpErrorException if too many are waiting, or Onsite is shutting down
+    /// @throws RefusalException if too many are waiting, or Onsite is shutting down
     synchronized void admit() {
         if (closing) {
-            throw HttpErrors.unavailable(
-                    "Unavailable", "Onsite is shutting down. Submit again after it has restarted.");
+            throw Refusals.unavailable("Unavailable", "Onsite is shutting down. Submit again after it has restarted.");
         }
         if (all.size() >= MAX) {
-            throw HttpErrors.unavailable(
+            throw Refusals.unavailable(
                     "Unavailable", MAX + " submissions are already waiting. Submit again in a moment.");
         }
     }

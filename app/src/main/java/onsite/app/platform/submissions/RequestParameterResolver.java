@@ -9,10 +9,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.store.StoredSubmission;
 import onsite.app.platform.store.SubmissionId;
-import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.RequestBody;
 import onsite.catalog.ProblemCatalog;
 import onsite.catalog.text.ErrorText;
@@ -46,11 +46,11 @@ public record RequestParameterResolver(
     }
 
     public static Language language(String id) {
-        return LanguageLookup.named(id, sentence -> HttpErrors.unprocessable("Unknown language", sentence));
+        return LanguageLookup.named(id, sentence -> Refusals.invalid("Unknown language", sentence));
     }
 
     public static Language language(ExerciseId exercise, String id) {
-        return LanguageLookup.named(exercise, id, sentence -> HttpErrors.unprocessable("Unknown language", sentence));
+        return LanguageLookup.named(exercise, id, sentence -> Refusals.invalid("Unknown language", sentence));
     }
 
     /// Rejects a submission that a mock round hides.
@@ -63,7 +63,7 @@ public record RequestParameterResolver(
         String id = context.pathParam("id");
         return SubmissionId.of(id)
                 .flatMap(submissions)
-                .orElseThrow(() -> HttpErrors.notFound(
+                .orElseThrow(() -> Refusals.notFound(
                         "No such submission", "There is no submission " + ErrorText.quoted(id) + "."));
     }
 
@@ -73,8 +73,8 @@ public record RequestParameterResolver(
             return Optional.empty();
         }
         String notation = RequestBody.text(body, "complexity");
-        return Optional.of(LanguageLookup.complexity(
-                notation, sentence -> HttpErrors.unprocessable("Unknown complexity", sentence)));
+        return Optional.of(
+                LanguageLookup.complexity(notation, sentence -> Refusals.invalid("Unknown complexity", sentence)));
     }
 
     /// Parses `{"problem":…,"language":…,"source":…}` or, for several files, `"files":{NAME:TEXT}`; with
@@ -82,19 +82,16 @@ public record RequestParameterResolver(
     public Submission submission(ObjectNode body) {
         ExerciseId exercise = exercise(RequestBody.text(body, "problem"));
         Language language = language(exercise, RequestBody.text(body, "language"));
-        LanguageLookup.requireOffered(
-                exercise, language, sentence -> HttpErrors.unprocessable("Unknown language", sentence));
+        LanguageLookup.requireOffered(exercise, language, sentence -> Refusals.invalid("Unknown language", sentence));
         LanguageLookup.require(
-                toolchains.apply(language),
-                language,
-                sentence -> HttpErrors.unprocessable("Missing toolchain", sentence));
+                toolchains.apply(language), language, sentence -> Refusals.invalid("Missing toolchain", sentence));
         SortedMap<String, String> files = body.has("files")
                 ? files(body.get("files"))
                 : new TreeMap<>(Map.of(language.fileName(), RequestBody.text(body, "source")));
         try {
             return new Submission(exercise, language, files, stated(body));
         } catch (IllegalArgumentException e) {
-            throw HttpErrors.unprocessable("Invalid submission", sentence(e));
+            throw Refusals.invalid("Invalid submission", sentence(e));
         }
     }
 
@@ -115,13 +112,13 @@ public record RequestParameterResolver(
         SortedMap<String, String> files = new TreeMap<>();
         for (var field : json.properties()) {
             if (!field.getValue().isTextual()) {
-                throw HttpErrors.unprocessable(
+                throw Refusals.invalid(
                         "Invalid submission", "The file " + ErrorText.quoted(field.getKey()) + " must be a string.");
             }
             files.put(field.getKey(), field.getValue().textValue());
         }
         if (!json.isObject() || files.isEmpty()) {
-            throw HttpErrors.unprocessable(
+            throw Refusals.invalid(
                     "Invalid submission",
                     "'files' must be an object with file names as keys and source code as values.");
         }

@@ -11,10 +11,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import onsite.app.platform.refusal.RefusalException;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.store.StoreException;
 import onsite.app.platform.terminal.BadInputException;
-import onsite.app.platform.web.HttpErrorException;
-import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.SandboxStatus;
 import onsite.exercise.Language;
 import onsite.judge.Judge;
@@ -60,8 +60,8 @@ public final class SharedProgramRunner implements AutoCloseable {
     }
 
     /// The error for a request that would run code while [#mayRun] is false.
-    public static HttpErrorException refusal() {
-        return HttpErrors.forbidden(
+    public static RefusalException refusal() {
+        return Refusals.forbidden(
                 "No sandbox",
                 "Onsite ran nothing, because there's no sandbox here. Allow it at the top of any"
                         + " page, or start Onsite with "

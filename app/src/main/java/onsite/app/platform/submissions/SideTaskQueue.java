@@ -12,9 +12,9 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import onsite.app.platform.refusal.RefusalException;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.store.PersonId;
-import onsite.app.platform.web.HttpErrorException;
-import onsite.app.platform.web.HttpErrors;
 import onsite.runner.RoundRobinUserQueue;
 
 /// Runs work that isn't a submission on this server, such as a lesson's example or a recording. People take
@@ -62,7 +62,7 @@ public final class SideTaskQueue {
 
     /// Blocks until the task has run.
     ///
-    /// @throws HttpErrorException if too many calls are waiting, or too many of this person's
+    /// @throws RefusalException if too many calls are waiting, or too many of this person's
     public <T> T run(PersonId person, Callable<T> task) throws ExecutionException, InterruptedException {
         return runShared(person, new Object(), task);
     }
@@ -98,10 +98,10 @@ public final class SideTaskQueue {
 
     private synchronized void enter(PersonId person) {
         if (Collections.frequency(callers, person) >= perPersonMax) {
-            throw HttpErrors.tooMany("Busy", "Onsite is still working on your earlier runs. Try again in a moment.");
+            throw Refusals.tooMany("Busy", "Onsite is still working on your earlier runs. Try again in a moment.");
         }
         if (callers.size() >= callersMax) {
-            throw HttpErrors.tooMany("Busy", callersMax + " runs are already waiting. Try again in a moment.");
+            throw Refusals.tooMany("Busy", callersMax + " runs are already waiting. Try again in a moment.");
         }
         callers.add(person);
     }

@@ -11,14 +11,14 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
+import onsite.app.platform.refusal.RefusalException;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.store.JudgingLocks;
 import onsite.app.platform.store.PersonId;
 import onsite.app.platform.store.Store;
 import onsite.app.platform.store.StoredSubmission;
 import onsite.app.platform.store.SubmissionId;
 import onsite.app.platform.store.SubmissionLog;
-import onsite.app.platform.web.HttpErrorException;
-import onsite.app.platform.web.HttpErrors;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Grader;
 import onsite.exercise.Judgement;
@@ -127,7 +127,7 @@ public final class SubmissionService implements AutoCloseable {
     ///
     /// @param person who submitted it
     /// @return its id; it's now guaranteed a judgement, even if the process dies
-    /// @throws HttpErrorException if too many are waiting, the exercise is unknown, or Onsite is shutting down
+    /// @throws RefusalException if too many are waiting, the exercise is unknown, or Onsite is shutting down
     public SubmissionId submit(PersonId person, Submission submission, TestScope scope) {
         var _ = known(submission.exercise());
         queue.admit();
@@ -139,7 +139,7 @@ public final class SubmissionService implements AutoCloseable {
     /// Judges a stored submission that has no judgement, such as an imported one. Does nothing if
     /// it has one, or is being judged.
     ///
-    /// @throws HttpErrorException as [#submit] does
+    /// @throws RefusalException as [#submit] does
     public void judge(StoredSubmission stored) {
         if (stored.judged().isEmpty()) {
             var _ = known(stored.submission().exercise());
@@ -152,7 +152,7 @@ public final class SubmissionService implements AutoCloseable {
     /// does.
     ///
     /// @return a subscription; close it to stop listening
-    /// @throws HttpErrorException as [#submit] does
+    /// @throws RefusalException as [#submit] does
     public Subscription judge(SubmissionId id, Submission submission, Consumer<SubmissionEvent> listener) {
         return judge(id, submission, grader(submission.exercise()), listener);
     }
@@ -185,7 +185,7 @@ public final class SubmissionService implements AutoCloseable {
     /// A grader for code that isn't the candidate's attempt at the exercise, and isn't stored. It runs on this
     /// server, even in a group.
     ///
-    /// @throws HttpErrorException if the exercise has no grader, or no code may run
+    /// @throws RefusalException if the exercise has no grader, or no code may run
     public Grader grader(ExerciseId exercise) {
         if (!mayRun.getAsBoolean()) {
             throw SharedProgramRunner.refusal();
@@ -196,7 +196,7 @@ public final class SubmissionService implements AutoCloseable {
     private Grader known(ExerciseId exercise) {
         return graders.apply(exercise)
                 .orElseThrow(() ->
-                        HttpErrors.unavailable("Unavailable", "Onsite can't judge '" + exercise.shortText() + "'."));
+                        Refusals.unavailable("Unavailable", "Onsite can't judge '" + exercise.shortText() + "'."));
     }
 
     /// Keeps measuring the submission's complexity even if the user submits again, or others are waiting.

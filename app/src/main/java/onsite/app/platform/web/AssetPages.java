@@ -3,6 +3,7 @@ package onsite.app.platform.web;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.util.function.Supplier;
+import onsite.app.platform.refusal.Refusals;
 
 /// Serves scripts, styles and icons.
 public record AssetPages(Supplier<Assets> latest) implements Routes {
@@ -18,7 +19,7 @@ public record AssetPages(Supplier<Assets> latest) implements Routes {
         String tag = '"' + assets.hash() + '"';
         boolean current = context.pathParam("hash").equals(assets.hash());
         Assets.Asset asset = assets.find(context.pathParam("path"))
-                .orElseThrow(() -> HttpErrors.notFound("Not found", "There is no file at " + context.path() + "."));
+                .orElseThrow(() -> Refusals.notFound("Not found", "There is no file at " + context.path() + "."));
         // For a stale hash, serve the current file, but don't let it be cached.
         context.header("Cache-Control", current ? "public, max-age=31536000, immutable" : "no-store");
         context.header("ETag", tag);

@@ -1,7 +1,6 @@
 package onsite.app.platform.web;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
@@ -20,6 +19,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import onsite.app.platform.text.Json;
 import onsite.catalog.file.Sha256Builder;
 
 /// Scripts, styles and the editor's modules, served under content-hashed URLs so that browsers can cache them forever.
@@ -220,7 +220,7 @@ public final class Assets {
         try {
             for (URL map : Collections.list(Assets.class.getClassLoader().getResources("META-INF/importmap.json"))) {
                 try (InputStream in = map.openStream()) {
-                    JsonNode imports = new JsonMapper().readTree(in).path("imports");
+                    JsonNode imports = Json.MAPPER.readTree(in).path("imports");
                     imports.properties()
                             .forEach(entry ->
                                     modules.put(entry.getKey(), entry.getValue().asText()));

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import onsite.app.platform.refusal.Refusals;
 import onsite.coach.memory.Rating;
 
 /// Reads the fields of a submitted form, and query parameters.
@@ -29,7 +30,7 @@ public final class FormParams {
     /// The non-blank fields, from the form or the query string. An answer chosen in `web/choices.jte` replaces the
     /// ambiguous text, unless that was edited too.
     ///
-    /// @throws HttpErrorException if a value is too long
+    /// @throws RefusalException if a value is too long
     public static Map<String, String> typed(Context context, List<String> names, int charactersMax) {
         Map<String, String> fields = new HashMap<>();
         for (String name : names) {
@@ -77,11 +78,11 @@ public final class FormParams {
 
     /// A required field, trimmed.
     ///
-    /// @throws HttpErrorException if it's missing, blank or too long
+    /// @throws RefusalException if it's missing, blank or too long
     public static String text(Context context, String name, int charactersMax) {
         String value = optionalText(context, name, charactersMax);
         if (value.isEmpty()) {
-            throw HttpErrors.unprocessable("Missing field", "The field '" + name + "' is empty: fill it in.");
+            throw Refusals.invalid("Missing field", "The field '" + name + "' is empty: fill it in.");
         }
         return value;
     }
@@ -94,7 +95,7 @@ public final class FormParams {
     private static String withinLimit(String name, String value, int charactersMax) {
         // A browser counts a line break as one character, but sends two.
         if (value.replace("\r\n", "\n").length() > charactersMax) {
-            throw HttpErrors.unprocessable(
+            throw Refusals.invalid(
                     "Too long",
                     String.format(Locale.ROOT, "The field '%s' takes up to %,d characters.", name, charactersMax));
         }
@@ -103,20 +104,20 @@ public final class FormParams {
 
     /// The field `rating`.
     ///
-    /// @throws HttpErrorException if it's missing or not a rating
+    /// @throws RefusalException if it's missing or not a rating
     public static Rating rating(Context context) {
         return Rating.of(integer(context, "rating"))
-                .orElseThrow(() -> HttpErrors.unprocessable(
-                        "No such rating", "Choose 1 (again), 2 (hard), 3 (good) or 4 (easy)."));
+                .orElseThrow(
+                        () -> Refusals.invalid("No such rating", "Choose 1 (again), 2 (hard), 3 (good) or 4 (easy)."));
     }
 
-    /// @throws HttpErrorException if it's missing or not an integer
+    /// @throws RefusalException if it's missing or not an integer
     public static int integer(Context context, String name) {
         String text = text(context, name, 20);
         try {
             return Integer.parseInt(text);
         } catch (NumberFormatException e) {
-            throw HttpErrors.unprocessable(
+            throw Refusals.invalid(
                     "Not a number", "The field '" + name + "' needs a whole number, not '" + text + "'.");
         }
     }

@@ -12,6 +12,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
+import onsite.app.platform.refusal.RefusalException;
+import onsite.app.platform.refusal.RefusalReason;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.text.TextFileDecoder;
 import onsite.exercise.text.HumanFormat;
 
@@ -35,14 +38,14 @@ public final class RequestBody {
 
     private RequestBody() {}
 
-    /// @throws HttpErrorException when the body is too large, not UTF-8 or not a JSON object
+    /// @throws RefusalException when the body is too large, not UTF-8 or not a JSON object
     public static ObjectNode json(Context context) {
         return json(context, BYTES_MAX);
     }
 
     /// Reads a JSON body with a custom size limit.
     ///
-    /// @throws HttpErrorException as [#json(Context)] does
+    /// @throws RefusalException as [#json(Context)] does
     public static ObjectNode json(Context context, int bytesMax) {
         String text = text(context, bytesMax);
         try {
@@ -50,22 +53,22 @@ public final class RequestBody {
                 return object;
             }
         } catch (JsonProcessingException e) {
-            throw HttpErrors.badRequest(
+            throw Refusals.malformed(
                     "Not JSON",
                     "The body is not JSON: "
                             + e.getOriginalMessage().lines().findFirst().orElse("it ends too early")
                             + ".");
         }
-        throw HttpErrors.badRequest("Not JSON", "The body must be a JSON object.");
+        throw Refusals.malformed("Not JSON", "The body must be a JSON object.");
     }
 
     /// Reads a string field.
     ///
-    /// @throws HttpErrorException if it's missing or not a string
+    /// @throws RefusalException if it's missing or not a string
     public static String text(ObjectNode body, String name) {
         JsonNode field = body.path(name);
         if (!field.isTextual()) {
-            throw HttpErrors.unprocessable("Missing field", "The body needs a string in the field '" + name + "'.");
+            throw Refusals.invalid("Missing field", "The body needs a string in the field '" + name + "'.");
         }
         return field.textValue();
     }
@@ -75,11 +78,11 @@ public final class RequestBody {
         try {
             return TextFileDecoder.utf8(ByteBuffer.wrap(bytes));
         } catch (CharacterCodingException e) {
-            throw HttpErrors.badRequest("Not text", "The body is binary: send JSON in UTF-8.");
+            throw Refusals.malformed("Not text", "The body is binary: send JSON in UTF-8.");
         }
     }
 
-    /// @throws HttpErrorException when the body is too large
+    /// @throws RefusalException when the body is too large
     public static byte[] bytes(Context context, int bytesMax) {
         try (InputStream in = context.bodyInputStream()) {
             byte[] bytes = in.readNBytes(bytesMax + 1);
@@ -91,9 +94,9 @@ public final class RequestBody {
                 n = in.skip(bytesMax);
             }
         } catch (IOException e) {
-            throw HttpErrors.badRequest("Broken request", "The connection closed before the whole body arrived.");
+            throw Refusals.malformed("Broken request", "The connection closed before the whole body arrived.");
         }
-        throw new HttpErrorException(413, "Body too large", tooLarge(bytesMax));
+        throw new RefusalException(RefusalReason.TOO_LARGE, "Body too large", tooLarge(bytesMax));
     }
 
     static String tooLarge(int bytesMax) {

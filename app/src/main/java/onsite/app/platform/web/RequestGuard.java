@@ -9,6 +9,9 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import onsite.app.platform.refusal.RefusalException;
+import onsite.app.platform.refusal.RefusalReason;
+import onsite.app.platform.refusal.Refusals;
 import org.jspecify.annotations.Nullable;
 
 /// Checks every request before it reaches a route.
@@ -103,8 +106,8 @@ public final class RequestGuard {
     private void checkHost(@Nullable String host) {
         Set<String> known = address.map(it -> Set.of(it.getHost())).orElse(LOOPBACK);
         if (host == null || !known.contains(name(host))) {
-            throw new HttpErrorException(
-                    421,
+            throw new RefusalException(
+                    RefusalReason.WRONG_HOST,
                     "Unknown host",
                     "This server only accepts requests for "
                             + address.map(URI::getHost).orElse("localhost")
@@ -121,7 +124,7 @@ public final class RequestGuard {
         boolean page = "navigate".equals(context.header("Sec-Fetch-Mode"))
                 && "document".equals(context.header("Sec-Fetch-Dest"));
         if (site != null && !OWN_SITE.contains(site) && !page) {
-            throw HttpErrors.forbidden(
+            throw Refusals.forbidden(
                     "Request from another site",
                     "Other sites can link to Onsite's pages, but can't load anything from them.");
         }
@@ -131,7 +134,7 @@ public final class RequestGuard {
         boolean foreign =
                 fetchSite != null ? !OWN_SITE.contains(fetchSite) : origin != null && !sameAuthority(origin, host);
         if (foreign) {
-            throw HttpErrors.forbidden(
+            throw Refusals.forbidden(
                     "Request from another site",
                     "Onsite accepts changes from its own pages and from programs, but not from "
                             + Objects.requireNonNullElse(origin, "another site")

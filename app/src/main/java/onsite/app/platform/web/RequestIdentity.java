@@ -2,6 +2,8 @@ package onsite.app.platform.web;
 
 import io.javalin.http.Context;
 import java.util.Optional;
+import onsite.app.platform.refusal.RefusalException;
+import onsite.app.platform.refusal.RefusalReason;
 import onsite.app.platform.store.Member;
 import onsite.app.platform.store.Role;
 
@@ -45,10 +47,10 @@ public record RequestIdentity(Optional<GroupInfo> group, Optional<Member> member
         return member.filter(it -> it.role().includes(role)).isPresent();
     }
 
-    /// @throws HttpErrorException if nobody is signed in
+    /// @throws RefusalException if nobody is signed in
     public Member signedIn() {
-        return member.orElseThrow(() -> new HttpErrorException(
-                401,
+        return member.orElseThrow(() -> new RefusalException(
+                RefusalReason.NOT_SIGNED_IN,
                 "Not signed in",
                 "Sign in at /sign-in, or send a token from your account page in the"
                         + " header Authorization: Bearer TOKEN."));

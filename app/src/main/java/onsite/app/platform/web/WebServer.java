@@ -18,6 +18,8 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import onsite.app.platform.refusal.RefusalException;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.store.DatabaseDownException;
 import onsite.app.platform.store.DiskFullException;
 import onsite.app.platform.store.StoreBusyException;
@@ -179,7 +181,8 @@ public final class WebServer implements AutoCloseable {
             factory.setMaxOutgoingFrames(UNREAD_MAX);
         });
         site.routes().forEach(each -> each.addTo(config.routes));
-        config.routes.exception(HttpErrorException.class, (e, context) -> answer(context, e.problem(), errorPage));
+        config.routes.exception(
+                RefusalException.class, (e, context) -> answer(context, ProblemDetail.of(e), errorPage));
         config.routes.exception(
                 HttpResponseException.class, (e, context) -> answer(context, problem(e, context, methods), errorPage));
         config.routes.exception(StoreException.class, (e, context) -> answerStoreFailure(context, e, errorPage));
@@ -219,7 +222,7 @@ public final class WebServer implements AutoCloseable {
     private static void refuseMultipart(Context context) {
         String type = context.contentType();
         if (type != null && type.toLowerCase(Locale.ROOT).startsWith("multipart/")) {
-            throw HttpErrors.badRequest(
+            throw Refusals.malformed(
                     "Multipart request",
                     "Onsite doesn't read multipart requests: send JSON to the API, and forms as"
                             + " application/x-www-form-urlencoded.");

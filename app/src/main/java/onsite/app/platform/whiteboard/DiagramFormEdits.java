@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.app.platform.drawing.CanvasSpacing;
 import onsite.app.platform.drawing.DesignCanvas;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.web.FormParams;
-import onsite.app.platform.web.HttpErrors;
 import onsite.exercise.KebabCaseEnum;
 import onsite.simulation.design.ComponentKind;
 import onsite.simulation.design.Product;
@@ -53,10 +53,10 @@ public final class DiagramFormEdits {
         return text;
     }
 
-    /// @throws onsite.app.platform.web.HttpErrorException if it's too long for a design or any of its fields
+    /// @throws onsite.app.platform.refusal.RefusalException if it's too long for a design or any of its fields
     public static void checkLength(String text) {
         if (text.length() > TEXT_MAX) {
-            throw HttpErrors.unprocessable("Too long", "Shorten this text to 40,000 characters.");
+            throw Refusals.invalid("Too long", "Shorten this text to 40,000 characters.");
         }
     }
 
@@ -66,7 +66,7 @@ public final class DiagramFormEdits {
     public static Edited add(Context context, String text, boolean isSketch) {
         PaletteComponent part = KebabCaseEnum.of(
                         PaletteComponent.class, FormParams.text(context, "part", DiagramEditor.NAME_MAX))
-                .orElseThrow(() -> HttpErrors.unprocessable("No such part", "Choose a part from the list."));
+                .orElseThrow(() -> Refusals.invalid("No such part", "Choose a part from the list."));
         Optional<String> caller =
                 Optional.of(text(context, "caller")).filter(DiagramShapeExtractor.names(text)::contains);
         DiagramEditor.Added added = DiagramEditor.add(text, part, caller, text(context, "for"), isSketch);
@@ -75,7 +75,7 @@ public final class DiagramFormEdits {
 
     /// Applies any other edit. With the field `pin`, it also writes down where every shape is, so that none jumps.
     ///
-    /// @throws onsite.app.platform.web.HttpErrorException if the text can't be edited
+    /// @throws onsite.app.platform.refusal.RefusalException if the text can't be edited
     public static Edited change(Context context, String text, boolean isSketch) {
         if (text(context, "what").equals("text")) {
             return new Edited(text(context, "text"), "");
@@ -96,14 +96,14 @@ public final class DiagramFormEdits {
             }
             return new Edited(placed, edited.at());
         } catch (IllegalArgumentException e) {
-            throw HttpErrors.unprocessable("Not changed", String.valueOf(e.getMessage()));
+            throw Refusals.invalid("Not changed", String.valueOf(e.getMessage()));
         }
     }
 
     /// Undoes or redoes one edit in a design that another tab has changed since.
     private static String merge(String before, String after, String current) {
         return DiagramMerge.apply(pinned(before), pinned(after), current)
-                .orElseThrow(() -> HttpErrors.conflict(
+                .orElseThrow(() -> Refusals.conflict(
                         "Changed elsewhere", "Onsite skipped that step, because another tab has built on it since."));
     }
 

@@ -1,6 +1,5 @@
 package onsite.app.study.anki;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.airlift.compress.MalformedInputException;
 import io.airlift.compress.zstd.ZstdInputStream;
 import java.io.IOException;
@@ -16,6 +15,7 @@ import java.util.Set;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import onsite.app.platform.store.CardPicture;
+import onsite.app.platform.text.Json;
 import onsite.catalog.file.Sha256Builder;
 
 /// The pictures that a file's cards use. Reads each from the package when a card first names it.
@@ -43,7 +43,7 @@ final class AnkiMedia {
                 entries.put(String.valueOf(entries.size()), Protobuf.text(entry, 1));
             }
         } else {
-            new ObjectMapper()
+            Json.MAPPER
                     .readTree(list)
                     .properties()
                     .forEach(entry ->

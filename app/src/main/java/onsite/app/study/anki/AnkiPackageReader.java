@@ -2,7 +2,6 @@ package onsite.app.study.anki;
 
 import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.airlift.compress.MalformedInputException;
 import io.airlift.compress.zstd.ZstdInputStream;
 import java.io.EOFException;
@@ -27,6 +26,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
 import onsite.app.platform.store.DiskFullException;
+import onsite.app.platform.text.Json;
 import onsite.app.platform.text.SizeLimit;
 import onsite.app.study.anki.AnkiImport.Refused;
 import org.sqlite.Collation;
@@ -172,7 +172,7 @@ final class AnkiPackageReader {
     }
 
     private void readOldTypesAndDecks(ResultSet row) throws SQLException, IOException {
-        var json = new ObjectMapper();
+        var json = Json.MAPPER;
         for (JsonNode deck : json.readTree(text(row, "decks"))) {
             decks.put(deck.path("id").asText(), deck.path("name").asText());
         }

@@ -8,13 +8,13 @@ import onsite.app.platform.cards.CardMarkup;
 import onsite.app.platform.cards.CustomCardDeck;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.store.CardAllowance;
 import onsite.app.platform.store.CardDeckState;
 import onsite.app.platform.store.CardPicture;
 import onsite.app.platform.store.CardStore;
 import onsite.app.platform.store.Journal;
 import onsite.app.platform.web.FormParams;
-import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.PageLayout;
 import onsite.app.platform.web.Paging;
 import onsite.app.platform.web.Routes;
@@ -53,7 +53,7 @@ public record CardDeckPages(AppContext app) implements Routes {
         boolean hasCards = view.decks().stream().anyMatch(deck -> deck.name().equals(name));
         boolean isAboutRemoval = action.equals("remove") || action.equals("restore");
         if (!hasCards && !(isAboutRemoval && view.removed().contains(name))) {
-            throw HttpErrors.notFound("No such deck", "None of your decks has this name. It may have been removed.");
+            throw Refusals.notFound("No such deck", "None of your decks has this name. It may have been removed.");
         }
         CardStore cards = user.journal().cards();
         switch (action) {
@@ -62,10 +62,10 @@ public record CardDeckPages(AppContext app) implements Routes {
             case "remove" -> cards.remove(name, app.now());
             case "restore" -> {
                 if (!cards.restore(name, app.now())) {
-                    throw HttpErrors.unprocessable("No room for this deck", CardAllowance.REFUSAL);
+                    throw Refusals.invalid("No room for this deck", CardAllowance.REFUSAL);
                 }
             }
-            default -> throw HttpErrors.unprocessable("No such action", "Choose pause, resume, remove or restore.");
+            default -> throw Refusals.invalid("No such action", "Choose pause, resume, remove or restore.");
         }
         context.redirect(Paging.of(context).here(PATH), HttpStatus.SEE_OTHER);
     }
@@ -75,7 +75,7 @@ public record CardDeckPages(AppContext app) implements Routes {
         CardPicture picture = user.journal()
                 .cards()
                 .picture(name)
-                .orElseThrow(() -> HttpErrors.notFound("No such picture", "None of your cards has this picture."));
+                .orElseThrow(() -> Refusals.notFound("No such picture", "None of your cards has this picture."));
         // An SVG file that's opened in its own tab could otherwise run scripts.
         context.header(
                         "Content-Security-Policy",

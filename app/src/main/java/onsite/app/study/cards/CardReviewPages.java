@@ -14,11 +14,11 @@ import onsite.app.platform.practice.DueCardQueue;
 import onsite.app.platform.practice.ExerciseReviewState;
 import onsite.app.platform.practice.PracticeSnapshot;
 import onsite.app.platform.practice.SelfRatingView;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.store.PracticeEntry;
 import onsite.app.platform.text.DurationFormat;
 import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.Html;
-import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.Markdown;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.app.platform.web.Routes;
@@ -125,7 +125,7 @@ public record CardReviewPages(AppContext app) implements Routes {
     private Card card(UserContext user, String id) {
         Optional<Card> found =
                 Slug.isSlug(id) ? find(user, new Slug(id)).map(CustomCardDeck.CardInDeck::card) : Optional.empty();
-        return found.orElseThrow(() -> HttpErrors.notFound(
+        return found.orElseThrow(() -> Refusals.notFound(
                 "No such card",
                 "There's no card called "
                         + ErrorText.quoted(id)

@@ -11,6 +11,8 @@ import onsite.app.platform.cards.CardMarkup;
 import onsite.app.platform.cards.CustomCardDeck;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
+import onsite.app.platform.refusal.RefusalException;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.store.CardAllowance;
 import onsite.app.platform.store.CustomCard;
 import onsite.app.platform.store.JournalEntries;
@@ -19,8 +21,6 @@ import onsite.app.platform.store.JournalEntryKind;
 import onsite.app.platform.store.SubmissionId;
 import onsite.app.platform.web.Form;
 import onsite.app.platform.web.FormParams;
-import onsite.app.platform.web.HttpErrorException;
-import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.Page;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.app.platform.web.Paging;
@@ -77,7 +77,7 @@ public record CustomCardPages(AppContext app) implements Routes {
     private void restore(Context context) {
         JournalEntry<CustomCard> card = saved(context);
         if (!app.user(context).journal().cards().fits(card.id(), card.body())) {
-            throw HttpErrors.unprocessable("No room for this card", CardAllowance.REFUSAL);
+            throw Refusals.invalid("No room for this card", CardAllowance.REFUSAL);
         }
         cards(context).restore(card.id(), app.now());
         context.redirect(PATH + listQuery(context) + "#yours", HttpStatus.SEE_OTHER);
@@ -99,8 +99,8 @@ public record CustomCardPages(AppContext app) implements Routes {
         return cards(context).find(context.pathParam("id")).orElseThrow(CustomCardPages::missing);
     }
 
-    private static HttpErrorException missing() {
-        return HttpErrors.notFound("No such card", "None of your cards is at this address.");
+    private static RefusalException missing() {
+        return Refusals.notFound("No such card", "None of your cards is at this address.");
     }
 
     private void show(Context context, String id, Form form) {

@@ -12,11 +12,11 @@ import java.util.stream.Stream;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.lessons.LessonCatalog;
+import onsite.app.platform.refusal.RefusalException;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.store.Erasable;
 import onsite.app.platform.web.EraseLink;
 import onsite.app.platform.web.FormParams;
-import onsite.app.platform.web.HttpErrorException;
-import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.Page;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.app.platform.web.Paging;
@@ -85,8 +85,8 @@ public record ErasePages(AppContext app) implements Routes {
         return FormParams.query(context, "id").orElse("");
     }
 
-    private static HttpErrorException nothingToErase(Erasable.Type type) {
-        return HttpErrors.notFound(
+    private static RefusalException nothingToErase(Erasable.Type type) {
+        return Refusals.notFound(
                 "Nothing to erase",
                 type == Erasable.Type.IMPORT
                         ? "This import is already erased, or you haven't undone it yet."

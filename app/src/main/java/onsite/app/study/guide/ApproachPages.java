@@ -16,10 +16,10 @@ import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.lessons.ReferencePage;
 import onsite.app.platform.problemlists.SubmissionProgress;
+import onsite.app.platform.refusal.RefusalException;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.registry.PracticeMenuPlacement;
 import onsite.app.platform.registry.ProblemQuery;
-import onsite.app.platform.web.HttpErrorException;
-import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.app.platform.web.Routes;
 import onsite.exercise.Category;
@@ -58,7 +58,7 @@ public final class ApproachPages implements Routes {
                 .filter(each -> each.id().equals(context.pathParam("id")))
                 .findFirst()
                 .orElseThrow(
-                        () -> HttpErrors.notFound("No such page", "The page 'When to use which' lists all handouts."));
+                        () -> Refusals.notFound("No such page", "The page 'When to use which' lists all handouts."));
         app.show(context, "study/guide/handout", handout.title(), Section.PRACTICE, handout);
     }
 
@@ -112,9 +112,9 @@ public final class ApproachPages implements Routes {
                 p -> p.topics().contains(topic));
     }
 
-    private static HttpErrorException missing(String what, Stream<String> words) {
+    private static RefusalException missing(String what, Stream<String> words) {
         String list = words.collect(Collectors.joining(", "));
-        return HttpErrors.notFound(
+        return Refusals.notFound(
                 "No such " + what,
                 list.isEmpty()
                         ? "No problem has this topic. The page 'When to use which' lists all topics."

@@ -2,7 +2,6 @@ package onsite.app.study.imports;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
@@ -22,6 +21,9 @@ import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.PerPersonCache;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.importpreview.ImportQuestion;
+import onsite.app.platform.refusal.RefusalException;
+import onsite.app.platform.refusal.RefusalReason;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.store.DailyTodoList;
 import onsite.app.platform.store.DatabaseDownException;
 import onsite.app.platform.store.DiskFullException;
@@ -34,9 +36,8 @@ import onsite.app.platform.store.StoreBusyException;
 import onsite.app.platform.store.StoreException;
 import onsite.app.platform.submissions.SharedProgramRunner;
 import onsite.app.platform.terminal.BadInputException;
+import onsite.app.platform.text.Json;
 import onsite.app.platform.text.SizeLimit;
-import onsite.app.platform.web.HttpErrorException;
-import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.app.platform.web.RequestBody;
 import onsite.app.platform.web.RequestIdentity;
@@ -51,7 +52,6 @@ public final class ImportPages implements Routes {
             new SizeLimit(20, "an uploaded folder's code", "Upload one subfolder at a time.");
 
     private static final SizeLimit GROUP_SIZE = new SizeLimit(200, "a group's server", "Import a smaller one.");
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final AppContext app;
     private final SharedProgramRunner runner;
@@ -103,15 +103,17 @@ public final class ImportPages implements Routes {
     private static void requireSize(Context context) {
         long bytes = context.req().getContentLengthLong();
         if (inGroup(context) && (bytes < 0 || bytes > GROUP_SIZE.bytes())) {
-            throw new HttpErrorException(
-                    bytes < 0 ? 411 : 413,
+            throw new RefusalException(
+                    bytes < 0 ? RefusalReason.UNKNOWN_LENGTH : RefusalReason.TOO_LARGE,
                     "Nothing was imported",
                     "A group's server takes files of up to %s, sent with their Content-Length."
                             .formatted(GROUP_SIZE.words()));
         }
         if (bytes > ExportArchive.SIZE.bytes()) {
-            throw new HttpErrorException(
-                    413, "Nothing was imported", ExportArchive.SIZE.refusal(ImportRequest.THIS_FILE));
+            throw new RefusalException(
+                    RefusalReason.TOO_LARGE,
+                    "Nothing was imported",
+                    ExportArchive.SIZE.refusal(ImportRequest.THIS_FILE));
         }
     }
 
@@ -121,9 +123,9 @@ public final class ImportPages implements Routes {
             line.write(next);
         }
         try {
-            return JSON.readTree(line.toString(StandardCharsets.UTF_8));
+            return Json.MAPPER.readTree(line.toString(StandardCharsets.UTF_8));
         } catch (JsonProcessingException _) {
-            throw HttpErrors.badRequest(
+            throw Refusals.malformed(
                     "Nothing was imported", "The body must start with a line of JSON, of up to 512 KiB.");
         }
     }

@@ -17,11 +17,11 @@ import onsite.app.platform.context.UserContext;
 import onsite.app.platform.lessons.Lesson;
 import onsite.app.platform.lessons.LessonCatalog;
 import onsite.app.platform.practice.LessonProgress;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.rounds.ReadingView;
 import onsite.app.platform.store.JournalEntryKind;
 import onsite.app.platform.web.FormParams;
-import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.app.platform.web.Routes;
 import onsite.app.platform.web.TutorLink;
@@ -69,9 +69,9 @@ public final class LessonPages implements Routes {
         Lesson lesson = Optional.of(context.pathParam("slug"))
                 .filter(Slug::isSlug)
                 .flatMap(slug -> LessonCatalog.of(app.content()).find(new ExerciseId(kind, new Slug(slug))))
-                .orElseThrow(() -> HttpErrors.notFound("No such lesson", "The page 'Lessons' lists them all."));
+                .orElseThrow(() -> Refusals.notFound("No such lesson", "The page 'Lessons' lists them all."));
         if (kind.equals(Lesson.WORKED) && user.lock().round(interview(lesson)).isPresent()) {
-            throw HttpErrors.conflict(
+            throw Refusals.conflict(
                     "Hidden during your interview",
                     "You can read this design when you've ended the interview about it.");
         }
@@ -154,7 +154,7 @@ public final class LessonPages implements Routes {
                 .flatMap(block ->
                         block instanceof LessonBlock.Claim it && it.line() == line ? Stream.of(it) : Stream.empty())
                 .findFirst()
-                .orElseThrow(() -> HttpErrors.notFound("Nothing to run", "This lesson has changed. Reload the page."));
+                .orElseThrow(() -> Refusals.notFound("Nothing to run", "This lesson has changed. Reload the page."));
         String predicted = FormParams.field(context, "skip").isEmpty()
                 ? FormParams.optionalText(context, "predicted", TYPED_MAX)
                 : "";
@@ -174,7 +174,7 @@ public final class LessonPages implements Routes {
                 .filter(each -> user.usualLanguage().equals(Optional.of(each.language())))
                 .findFirst()
                 .or(() -> runnable.stream().findFirst())
-                .orElseThrow(() -> HttpErrors.conflict(
+                .orElseThrow(() -> Refusals.conflict(
                         "Can't run it",
                         "This example needs "
                                 + claim.versions().getFirst().language().label()

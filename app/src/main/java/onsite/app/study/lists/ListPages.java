@@ -17,13 +17,13 @@ import onsite.app.platform.practice.RankedRecommendations;
 import onsite.app.platform.problemlists.FilteredProblemList;
 import onsite.app.platform.problemlists.ProblemList;
 import onsite.app.platform.problemlists.RandomProblemPicker;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.registry.PracticeArea;
 import onsite.app.platform.registry.PracticeMenuPlacement;
 import onsite.app.platform.registry.ProblemQuery;
 import onsite.app.platform.registry.RunnableSystemListing;
 import onsite.app.platform.web.FormParams;
-import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.app.platform.web.Paging;
 import onsite.app.platform.web.Routes;
@@ -84,7 +84,7 @@ public final class ListPages implements Routes {
         PracticeArea area = PracticeArea.all(user.exercises()).stream()
                 .filter(each -> each.kinds().contains(kind))
                 .findFirst()
-                .orElseThrow(() -> HttpErrors.notFound(
+                .orElseThrow(() -> Refusals.notFound(
                         "Nothing to practice here", "The Practice page lists every kind of exercise."));
         if (!area.address().equals(context.path().replaceFirst("/$", ""))) {
             context.redirect(area.address(), HttpStatus.SEE_OTHER);

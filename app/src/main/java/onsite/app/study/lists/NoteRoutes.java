@@ -6,9 +6,9 @@ import io.javalin.http.HttpStatus;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.Notebook;
 import onsite.app.platform.context.UserContext;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.store.ExerciseNote;
 import onsite.app.platform.web.FormParams;
-import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.NotePanel;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.app.platform.web.Routes;
@@ -38,11 +38,11 @@ public record NoteRoutes(AppContext app) implements Routes {
         NotePanel current = user.notebook().require(id);
         String markdown = FormParams.field(context, "markdown").replace("\r\n", "\n");
         if (markdown.length() > ExerciseNote.CHARACTERS_MAX) {
-            throw HttpErrors.unprocessable("Too long", "A note can have up to 20,000 characters.");
+            throw Refusals.invalid("Too long", "A note can have up to 20,000 characters.");
         }
         String seen = context.formParam("seen");
         if (seen != null && !seen.equals(current.version()) && !markdown.contains(current.markdown())) {
-            throw HttpErrors.conflict(
+            throw Refusals.conflict(
                     "Changed elsewhere", "You changed this note in another tab. Reload the page to choose a version.");
         }
         user.notebook().write(id, markdown, app.now());
@@ -61,6 +61,6 @@ public record NoteRoutes(AppContext app) implements Routes {
                 .all(context.pathParam("kind"))
                 .filter(each -> each.id().slug().text().equals(context.pathParam("slug")))
                 .findFirst()
-                .orElseThrow(() -> HttpErrors.notFound("No such exercise", "The Practice page lists all exercises."));
+                .orElseThrow(() -> Refusals.notFound("No such exercise", "The Practice page lists all exercises."));
     }
 }

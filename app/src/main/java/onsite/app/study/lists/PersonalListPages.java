@@ -12,6 +12,8 @@ import java.util.stream.Stream;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.problemlists.ProblemList;
+import onsite.app.platform.refusal.RefusalException;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.store.JournalEntries;
 import onsite.app.platform.store.JournalEntry;
 import onsite.app.platform.store.JournalEntryKind;
@@ -22,8 +24,6 @@ import onsite.app.platform.text.DisplaySanitizer;
 import onsite.app.platform.web.Form;
 import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.Html;
-import onsite.app.platform.web.HttpErrorException;
-import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.Page;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.app.platform.web.Paging;
@@ -145,7 +145,7 @@ public record PersonalListPages(AppContext app) implements Routes {
         JournalEntry<PersonalList> entry = entry(user, context);
         PersonalList list = entry.body();
         if (FormParams.isOutdated(context, entry.at())) {
-            throw HttpErrors.conflict("This list has changed", "Reload the list, and choose again.");
+            throw Refusals.conflict("This list has changed", "Reload the list, and choose again.");
         }
         String number = FormParams.field(context, "line");
         String slug = FormParams.field(context, "problem");
@@ -155,7 +155,7 @@ public record PersonalListPages(AppContext app) implements Routes {
                         .filter(problem -> problem.slug().text().equals(slug))
                         .map(problem -> ProblemListReader.choose(list.text(), line.number(), problem.slug())))
                 .findFirst()
-                .orElseThrow(() -> HttpErrors.unprocessable("No such choice", "Reload the list, and choose again."));
+                .orElseThrow(() -> Refusals.invalid("No such choice", "Reload the list, and choose again."));
         var form = new Form(Map.of("name", list.name(), "text", text));
         if (!save(user, context, entry.id(), form)) {
             showOne(user, context.status(422), form);
@@ -264,7 +264,7 @@ public record PersonalListPages(AppContext app) implements Routes {
         String id = list(user, context).id();
         StoredInterviewTarget target = user.target()
                 .orElseThrow(
-                        () -> HttpErrors.conflict("No plan yet", "Make a plan first. You can choose this list there."));
+                        () -> Refusals.conflict("No plan yet", "Make a plan first. You can choose this list there."));
         user.journal().entries(JournalEntryKind.TARGET).put(target.withList(Optional.of(id), app.now()), app.now());
         context.redirect("/plan", HttpStatus.SEE_OTHER);
     }
@@ -299,7 +299,7 @@ public record PersonalListPages(AppContext app) implements Routes {
                 .orElseThrow(PersonalListPages::notFound);
     }
 
-    private static HttpErrorException notFound() {
-        return HttpErrors.notFound("No such list", "This list doesn't exist.");
+    private static RefusalException notFound() {
+        return Refusals.notFound("No such list", "This list doesn't exist.");
     }
 }

@@ -1,10 +1,10 @@
 package onsite.app.study.plan;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.LocalDate;
 import java.util.Optional;
+import onsite.app.platform.text.Json;
 import onsite.coach.loop.InterviewSkillArea;
 import onsite.coach.plan.DifficultyCounts;
 import onsite.coach.plan.Plan;
@@ -14,7 +14,6 @@ import onsite.exercise.ExerciseId;
 
 /// Serializes a plan as JSON, which scripts rely on. `goals` and `discipline` remain for backward compatibility.
 public final class PlanJson {
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     /// How many problems fit into 84 hours of coding.
     private static final DifficultyCounts USUAL = new DifficultyCounts(60, 60, 20);
@@ -25,7 +24,7 @@ public final class PlanJson {
 
     /// @param allowances the same target's plan with the planner's own minutes, which `goals` is based on
     public static ObjectNode of(Plan plan, Plan allowances, Optional<ProblemListProgress> list) {
-        ObjectNode node = JSON.createObjectNode();
+        ObjectNode node = Json.MAPPER.createObjectNode();
         node.put("date", plan.target().date().toString());
         node.put("from", plan.from().toString());
         node.put("company", plan.target().loop().id());
@@ -39,11 +38,11 @@ public final class PlanJson {
         node.put("minutesADay", plan.target().minutesADay());
         node.put("studyDays", plan.days().size());
         node.put("minutes", plan.minutes());
-        node.set("goals", JSON.valueToTree(goals(allowances)));
-        node.set("planned", JSON.valueToTree(plan.planned()));
-        list.ifPresent(each -> node.set("list", JSON.valueToTree(each)));
-        node.set("standing", JSON.valueToTree(plan.standing()));
-        node.set("gaveWay", JSON.valueToTree(plan.gaveWay()));
+        node.set("goals", Json.MAPPER.valueToTree(goals(allowances)));
+        node.set("planned", Json.MAPPER.valueToTree(plan.planned()));
+        list.ifPresent(each -> node.set("list", Json.MAPPER.valueToTree(each)));
+        node.set("standing", Json.MAPPER.valueToTree(plan.standing()));
+        node.set("gaveWay", Json.MAPPER.valueToTree(plan.gaveWay()));
         ArrayNode days = node.putArray("days");
         plan.days().forEach(day -> days.add(day(day)));
         return node;
@@ -64,7 +63,7 @@ public final class PlanJson {
 
     /// @param day empty on a day off
     public static ObjectNode today(Plan plan, LocalDate today, Optional<PlanDay> day) {
-        ObjectNode node = JSON.createObjectNode();
+        ObjectNode node = Json.MAPPER.createObjectNode();
         node.put("date", today.toString());
         node.put("interview", plan.target().date().toString());
         node.put("off", day.isEmpty());
@@ -73,7 +72,7 @@ public final class PlanJson {
     }
 
     private static ObjectNode day(PlanDay day) {
-        ObjectNode node = JSON.createObjectNode();
+        ObjectNode node = Json.MAPPER.createObjectNode();
         node.put("date", day.date().toString());
         node.put("phase", day.phase().id());
         node.put("minutes", day.minutes());
@@ -84,7 +83,7 @@ public final class PlanJson {
     }
 
     private static ObjectNode session(StudySession session) {
-        ObjectNode node = JSON.createObjectNode();
+        ObjectNode node = Json.MAPPER.createObjectNode();
         node.put("kind", session.kind().id());
         node.put("round", session.round().id());
         InterviewSkillArea discipline = InterviewSkillArea.of(session.round());
@@ -93,7 +92,7 @@ public final class PlanJson {
         node.put("minutes", session.minutes());
         node.set(
                 "items",
-                JSON.valueToTree(
+                Json.MAPPER.valueToTree(
                         session.items().stream().map(ExerciseId::shortText).toList()));
         node.put("link", session.link().orElse(null));
         session.loop().ifPresent(company -> node.put("loop", company.text()));

@@ -11,13 +11,13 @@ import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.PerPersonCache;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.practice.Recommendation;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.store.CustomExercise;
 import onsite.app.platform.store.JournalEntry;
 import onsite.app.platform.store.JournalEntryKind;
 import onsite.app.platform.store.StoredInterviewTarget;
 import onsite.app.platform.web.Form;
 import onsite.app.platform.web.FormParams;
-import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.app.platform.web.Routes;
 import onsite.app.study.plan.UpcomingInterviews.Interview;
@@ -97,7 +97,7 @@ public record PlanPages(AppContext app, PerPersonCache<StudyPlanService> plans, 
         Interview interview = interviews(user).all().stream()
                 .filter(each -> each.application().equals(id))
                 .findFirst()
-                .orElseThrow(() -> HttpErrors.conflict(
+                .orElseThrow(() -> Refusals.conflict(
                         "No interview", "This application has no interview ahead. Enter its date first."));
         Optional<StoredInterviewTarget> before = user.target();
         if (before.isEmpty()) {
@@ -147,13 +147,13 @@ public record PlanPages(AppContext app, PerPersonCache<StudyPlanService> plans, 
     private static StoredInterviewTarget target(UserContext user) {
         return user.target()
                 .orElseThrow(() ->
-                        HttpErrors.notFound("No plan yet", "You don't have a plan yet. Make one on the Plan page."));
+                        Refusals.notFound("No plan yet", "You don't have a plan yet. Make one on the Plan page."));
     }
 
     private void calendar(UserContext user, Context context) {
         StoredInterviewTarget target = target(user);
         switch (lists.of(user).plan(target)) {
-            case PlanOutcome.Refused(String sentence) -> throw HttpErrors.conflict("No plan", sentence);
+            case PlanOutcome.Refused(String sentence) -> throw Refusals.conflict("No plan", sentence);
             case Plan plan ->
                 context.contentType("text/calendar; charset=utf-8")
                         .header("Content-Disposition", "attachment; filename=onsite.ics")

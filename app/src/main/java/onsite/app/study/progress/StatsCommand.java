@@ -1,6 +1,5 @@
 package onsite.app.study.progress;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +13,7 @@ import onsite.app.platform.practice.PracticeSnapshot;
 import onsite.app.platform.practice.PracticeSummary;
 import onsite.app.platform.store.Store;
 import onsite.app.platform.terminal.ExitCode;
+import onsite.app.platform.text.Json;
 import onsite.app.platform.text.TextLayout;
 import onsite.catalog.Decks;
 import onsite.catalog.ProblemCatalog;
@@ -73,7 +73,7 @@ public final class StatsCommand implements Callable<Integer> {
         }
         var out = context.out();
         if (json) {
-            out.println(new ObjectMapper().valueToTree(stats).toString());
+            out.println(Json.MAPPER.valueToTree(stats).toString());
             return ExitCode.DONE;
         }
         row("problems solved", stats.solved() + " of " + catalog.problems().size());

@@ -13,7 +13,7 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
-import onsite.app.platform.web.HttpErrorException;
+import onsite.app.platform.refusal.RefusalException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -80,16 +80,16 @@ class OidcProviderTest {
     void theLogHasTheReason(String path, String reason) {
         assertThatThrownBy(
                         () -> provider(path).identify(new OidcProvider.Attempt("", "/"), "code", URI.create(address)))
-                .isInstanceOf(HttpErrorException.class);
+                .isInstanceOf(RefusalException.class);
 
         assertThat(logged.list.getLast().getFormattedMessage()).contains(reason);
     }
 
     @Test
     void anErrorInTheCallbackIsLoggedOnOneLineAndNotShown() {
-        HttpErrorException refusal = provider("/campus").refused("invalid_scope", "No profile\nhere");
+        RefusalException refusal = provider("/campus").refused("invalid_scope", "No profile\nhere");
 
         assertThat(logged.list.getLast().getFormattedMessage()).endsWith("invalid_scope No profile here");
-        assertThat(refusal.problem().detail()).doesNotContain("profile");
+        assertThat(refusal.detail()).doesNotContain("profile");
     }
 }

@@ -24,6 +24,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import onsite.app.RecordedCandidate.MovedClock;
 import onsite.app.exercises.coding.Judgements;
+import onsite.app.platform.refusal.RefusalException;
 import onsite.app.platform.store.DatabaseDownException;
 import onsite.app.platform.store.Databases;
 import onsite.app.platform.store.GroupScope;
@@ -35,7 +36,6 @@ import onsite.app.platform.store.SubmissionId;
 import onsite.app.platform.submissions.JudgingMetrics;
 import onsite.app.platform.submissions.SubmissionEvent;
 import onsite.app.platform.submissions.SubmissionService;
-import onsite.app.platform.web.HttpErrorException;
 import onsite.exercise.Grader;
 import onsite.exercise.Judgement;
 import onsite.exercise.JudgingListener;
@@ -177,7 +177,7 @@ class JudgeWorkerTest {
             submit(ada, "Ada " + i);
         }
         assertThatThrownBy(() -> submit(ada, "one too many"))
-                .isInstanceOf(HttpErrorException.class)
+                .isInstanceOf(RefusalException.class)
                 .hasMessageContaining("100 of your submissions");
         assertThat(store.submissions().owed()).hasSize(100);
         worker();

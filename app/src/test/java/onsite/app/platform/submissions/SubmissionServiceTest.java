@@ -33,6 +33,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import onsite.app.SmallDisk;
 import onsite.app.exercises.coding.Judgements;
+import onsite.app.platform.refusal.RefusalException;
 import onsite.app.platform.rounds.ImportedRoundValidator;
 import onsite.app.platform.store.ExportArchive;
 import onsite.app.platform.store.JudgingLocks;
@@ -46,7 +47,6 @@ import onsite.app.platform.submissions.SubmissionEvent.Judged;
 import onsite.app.platform.submissions.SubmissionEvent.Postponed;
 import onsite.app.platform.submissions.SubmissionEvent.Queued;
 import onsite.app.platform.submissions.SubmissionEvent.Running;
-import onsite.app.platform.web.HttpErrorException;
 import onsite.exercise.Grader;
 import onsite.exercise.Judgement;
 import onsite.exercise.JudgingListener;
@@ -218,7 +218,7 @@ class SubmissionServiceTest {
             submissions.recover();
             assertThat(submissions.await(waiting)).isEmpty();
             assertThatThrownBy(() -> submissions.submit(PersonId.LOCAL, SUBMISSION, new TestScope.All()))
-                    .isInstanceOf(HttpErrorException.class);
+                    .isInstanceOf(RefusalException.class);
             assertThat(store.submissions().owed()).containsExactly(waiting);
 
             mayRun = true;
@@ -371,7 +371,7 @@ class SubmissionServiceTest {
         assertThat(heard.getLast()).isEqualTo(new Postponed());
         assertThat(store.submissions().owed()).hasSize(1);
         assertThatThrownBy(() -> submissions.submit(PersonId.LOCAL, SUBMISSION, new TestScope.All()))
-                .isInstanceOf(HttpErrorException.class)
+                .isInstanceOf(RefusalException.class)
                 .hasMessageContaining("shutting down");
         assertThat(store.submissions().owed()).hasSize(1);
     }
@@ -499,7 +499,7 @@ class SubmissionServiceTest {
             var unknown = Submission.of(new Slug("no-such"), Language.JAVA, "class Solution {}");
 
             assertThatThrownBy(() -> submissions.submit(PersonId.LOCAL, unknown, new TestScope.All()))
-                    .isInstanceOf(HttpErrorException.class)
+                    .isInstanceOf(RefusalException.class)
                     .hasMessage("Onsite can't judge 'no-such'.");
             assertThat(store.submissions().owed()).isEmpty();
         }

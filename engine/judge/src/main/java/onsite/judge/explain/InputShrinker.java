@@ -2,7 +2,6 @@ package onsite.judge.explain;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -14,6 +13,7 @@ import java.util.function.BooleanSupplier;
 import onsite.catalog.JsonSignatureValidator;
 import onsite.exercise.Signature;
 import onsite.judge.tests.BrokenPackageException;
+import onsite.runner.wire.Json;
 
 /// Shrinks a failing input: generates a batch of simpler candidates, tries them all, continues from the simplest that
 /// fails, and stops when none fails.
@@ -26,7 +26,6 @@ import onsite.judge.tests.BrokenPackageException;
 /// candidates at a time, until it's short enough for full batches. If that fails, it stays as it is: nobody reads a
 /// long counterexample.
 final class InputShrinker {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final int GUESSES_MAX = 500;
     private static final long CHARACTERS_MAX = 1 << 20;
 
@@ -75,7 +74,7 @@ final class InputShrinker {
 
     static JsonNode parsed(String input) {
         try {
-            return JSON.readTree(input);
+            return Json.MAPPER.readTree(input);
         } catch (JsonProcessingException e) {
             throw new IllegalArgumentException("no canonical JSON: " + input, e);
         }

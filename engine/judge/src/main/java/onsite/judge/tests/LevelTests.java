@@ -1,16 +1,15 @@
 package onsite.judge.tests;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import onsite.exercise.Problem;
 import onsite.exercise.Signature;
+import onsite.runner.wire.Json;
 
 /// Divides the tests of a task among its levels. A test belongs to the level of the newest method that it calls.
 public final class LevelTests {
-    private static final JsonMapper JSON = new JsonMapper();
 
     private LevelTests() {}
 
@@ -32,7 +31,7 @@ public final class LevelTests {
         }
         var selected = new ArrayList<TestCase>();
         for (TestCase test : tests) {
-            int level = level(problem.levels(), JSON.readTree(test.input()));
+            int level = level(problem.levels(), Json.MAPPER.readTree(test.input()));
             if (type.methods().containsAll(problem.levels().get(level - 1))) {
                 selected.add(test.kind() == TestCase.Kind.SHAPE ? test : test.withLevel(level));
             }

@@ -1,7 +1,6 @@
 package onsite.judge.tests;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -18,10 +17,10 @@ import onsite.exercise.Signature;
 import onsite.judge.targeted.MarkerInputs;
 import onsite.judge.targeted.PaddedInputs;
 import onsite.judge.targeted.PaddedInputs.Recipe;
+import onsite.runner.wire.Json;
 
 /// Selects the tests that `onsite.judge.targeted` derives from a problem's other tests. All count for the verdict.
 final class TargetedTests {
-    private static final JsonMapper JSON = new JsonMapper();
 
     private static final int SEEN_CHARACTERS_MAX = 1_000;
     private static final int SOURCE_CHARACTERS_MAX = 250;
@@ -69,7 +68,7 @@ final class TargetedTests {
         var sources = new ArrayList<JsonNode>();
         for (TestCase test : others) {
             if (test.input().length() <= SEEN_CHARACTERS_MAX && !test.isSized() && isPlain(test.input())) {
-                JsonNode input = JSON.readTree(test.input());
+                JsonNode input = Json.MAPPER.readTree(test.input());
                 markers.see(input);
                 if (isSource(test)) {
                     sources.add(input);
@@ -117,8 +116,8 @@ final class TargetedTests {
                 TestCaseCache.families(TestCaseCache.inLanguage(problem, Language.PYTHON, others))) {
             if (family.getFirst().kind() == TestCase.Kind.SCALE) {
                 padding.see(
-                        JSON.readTree(family.getFirst().input()),
-                        JSON.readTree(family.getLast().input()));
+                        Json.MAPPER.readTree(family.getFirst().input()),
+                        Json.MAPPER.readTree(family.getLast().input()));
             }
         }
         return padding;

@@ -9,11 +9,12 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import onsite.exercise.Signature;
+import onsite.runner.wire.Json;
 
 /// Generates the tiny inputs of a problem: all of them for each size and [EnumerableSequenceKind], or a sample if there
 /// are too many, plus mutations of the package's own tests. Many are invalid.
 public final class TinyInputGenerator {
-    static final ObjectMapper JSON = new ObjectMapper();
+    static final ObjectMapper JSON = Json.MAPPER;
 
     private static final int SIZE_MAX = 9;
 

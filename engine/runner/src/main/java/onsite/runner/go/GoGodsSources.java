@@ -1,6 +1,5 @@
 package onsite.runner.go;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -15,6 +14,7 @@ import onsite.runner.language.Jars;
 import onsite.runner.language.SetupProcess;
 import onsite.runner.sandbox.BrokenToolchainException;
 import onsite.runner.sandbox.CacheFile;
+import onsite.runner.wire.Json;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -100,8 +100,7 @@ final class GoGodsSources {
         go.environment()
                 .putAll(Map.of("GO111MODULE", "on", "GOFLAGS", "-mod=mod", "GOTOOLCHAIN", "local", "GOWORK", "off"));
         try {
-            return Path.of(
-                    new ObjectMapper().readTree(setup.run(go)).path("Zip").asText());
+            return Path.of(Json.MAPPER.readTree(setup.run(go)).path("Zip").asText());
         } catch (IOException e) {
             // As the cause, Go's words could be mistaken for a failure of this computer.
             LOG.warn("{} can't be downloaded: {}", module, e.getMessage());

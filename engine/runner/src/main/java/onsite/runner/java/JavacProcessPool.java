@@ -1,7 +1,6 @@
 package onsite.runner.java;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -20,6 +19,7 @@ import onsite.exercise.Judgement.CompilerMessage;
 import onsite.runner.language.PrestartedProcessPool;
 import onsite.runner.sandbox.ProcessDeadline;
 import onsite.runner.sandbox.SandboxedProcess;
+import onsite.runner.wire.Json;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,7 +32,6 @@ public final class JavacProcessPool implements AutoCloseable {
     private static final int COMPILATIONS_MAX = 1_000;
     private static final long SECONDS_MAX = 15;
     private static final int REPLY_CHARACTERS_MAX = 64 << 20;
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final PrestartedProcessPool.Starter starter;
 
@@ -200,7 +199,7 @@ public final class JavacProcessPool implements AutoCloseable {
             boolean success = line().equals("ok");
             var messages = new ArrayList<CompilerMessage>();
             for (int i = Integer.parseInt(line()); i > 0; i--) {
-                JsonNode message = JSON.readTree(line());
+                JsonNode message = Json.MAPPER.readTree(line());
                 messages.add(new CompilerMessage(
                         message.path("file").asText(),
                         message.path("line").asInt(),

@@ -1,7 +1,6 @@
 package onsite.runner.python;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -35,6 +34,7 @@ import onsite.runner.sandbox.FileFingerprint;
 import onsite.runner.sandbox.SandboxSpec;
 import onsite.runner.sandbox.SandboxSpec.Mount;
 import onsite.runner.sandbox.SandboxedProcess;
+import onsite.runner.wire.Json;
 
 /// Python: a prestarted interpreter reads the submission and runs it.
 final class PythonSupport implements Installation {
@@ -44,7 +44,6 @@ final class PythonSupport implements Installation {
     private static final long OVERHEAD_BYTES = 320L << 20;
 
     private static final String RECORDER = "recorder.py";
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     /// Entries of the standard library's folder that change without changing it.
     private static final Set<String> UNRELATED = Set.of("__pycache__", "site-packages");
@@ -237,7 +236,7 @@ final class PythonSupport implements Installation {
 
         private static String quoted(String text) {
             try {
-                return JSON.writeValueAsString(text);
+                return Json.MAPPER.writeValueAsString(text);
             } catch (JsonProcessingException e) {
                 throw new IllegalStateException(e);
             }

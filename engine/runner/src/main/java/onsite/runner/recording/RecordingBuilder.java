@@ -2,7 +2,6 @@ package onsite.runner.recording;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
@@ -14,6 +13,7 @@ import onsite.exercise.Limits;
 import onsite.exercise.text.HumanFormat;
 import onsite.runner.run.ExceptionMessages;
 import onsite.runner.run.RunLog;
+import onsite.runner.wire.Json;
 
 /// Turns a harness's snapshots into a recording, within its bounds. A submission can forge snapshots, but that only
 /// changes what its own author sees.
@@ -26,10 +26,9 @@ public final class RecordingBuilder {
     private static final int SNAPSHOT_CHARACTERS_MAX = 6_000_000;
 
     private static final int PRINTED_CHARACTERS_MAX = 200;
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final long lines;
-    private final ArrayNode steps = JSON.createArrayNode();
+    private final ArrayNode steps = Json.MAPPER.createArrayNode();
 
     /// For each step, how many snapshots had arrived with it. The run's output is split at each snapshot, so this
     /// tells which step printed what.
@@ -59,7 +58,7 @@ public final class RecordingBuilder {
             cut = Optional.of("size");
         } else {
             try {
-                add(JSON.readTree(snapshot));
+                add(Json.MAPPER.readTree(snapshot));
             } catch (JsonProcessingException _) {
                 cut = Optional.of("crash");
             }
@@ -115,7 +114,7 @@ public final class RecordingBuilder {
 
     /// @param log of the run that sent the snapshots
     public ObjectNode build(RunLog log, Limits limits) {
-        ObjectNode recording = JSON.createObjectNode().put("version", 1);
+        ObjectNode recording = Json.MAPPER.createObjectNode().put("version", 1);
         Optional<RunLog.Outcome> outcome = log.outcomes().stream().findFirst();
         if (outcome.orElse(null) instanceof RunLog.Answered answered) {
             recording.put("answer", HumanFormat.truncate(answered.json(), CHARACTERS_MAX / 100));

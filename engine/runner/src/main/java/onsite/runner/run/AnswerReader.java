@@ -2,7 +2,6 @@ package onsite.runner.run;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -11,11 +10,11 @@ import java.util.Optional;
 import onsite.exercise.Driver;
 import onsite.exercise.Signature;
 import onsite.runner.wire.AnswerDecoder;
+import onsite.runner.wire.Json;
 import onsite.runner.wire.WrongShapeException;
 
 /// Parses the harness's answer stream. Ignores lines without the nonce, which the submission printed or forged.
 final class AnswerReader {
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final String prefix;
     private final LimitWatchdog watch;
@@ -210,9 +209,9 @@ final class AnswerReader {
 
     private static JsonNode parsed(String payload) {
         try {
-            return JSON.readTree(payload);
+            return Json.MAPPER.readTree(payload);
         } catch (JsonProcessingException e) {
-            return JSON.createObjectNode();
+            return Json.MAPPER.createObjectNode();
         }
     }
 }

@@ -2,7 +2,6 @@ package onsite.runner.wire;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.lang.ref.SoftReference;
 import java.util.Collections;
@@ -14,7 +13,6 @@ import onsite.exercise.Signature;
 
 /// Encodes test inputs as columns. Caches each result while its input string is reachable and in use. Thread-safe.
 public final class InputEncoder {
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     @SuppressWarnings("ArrayRecordComponent") // nobody changes it
     private record Encoded(Signature signature, byte[] bytes) {}
@@ -38,7 +36,7 @@ public final class InputEncoder {
 
     private static byte[] columns(Signature signature, String input) throws IOException {
         var out = new IntList();
-        try (JsonParser json = JSON.createParser(input)) {
+        try (JsonParser json = Json.MAPPER.createParser(input)) {
             expect(json, JsonToken.START_ARRAY);
             switch (signature) {
                 case Signature.Function function -> once(function.method().parameters(), json, out);

@@ -1,0 +1,11 @@
+package onsite.app.platform.text;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+/// The app's JSON mapper with Jackson's defaults. A format that needs other settings builds its own.
+
+public final class Json {
+    /// Thread-safe, as long as nobody reconfigures it.
+    public static final ObjectMapper MAPPER = new ObjectMapper();
+
+    private Json() {}
+}
