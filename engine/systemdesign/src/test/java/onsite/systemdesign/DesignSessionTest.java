@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.coach.session.TimedEvent;
+import onsite.interviewer.Move;
 import onsite.systemdesign.compat.MatchedMessage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -145,7 +146,7 @@ class DesignSessionTest {
         assertThat(candidate.heard()).isEqualTo("Take one request. What should happen to it, step by step?");
         assertThat(candidate.now().answer(dive)).isEqualTo("Random codes never collide.");
         assertThat(candidate.says("There are so many.").heard()).isEqualTo("What does that cost you?");
-        assertThat(candidate.says("Nothing.").heard()).isEqualTo("Noted. Go on.");
+        assertThat(candidate.says("Nothing.").now().lines().getLast().move()).isEqualTo(Move.CLOSE);
         assertThat(candidate.now().lines()).noneMatch(line -> line.words().contains(dive.strong()));
     }
 
