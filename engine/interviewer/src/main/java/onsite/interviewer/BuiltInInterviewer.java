@@ -86,7 +86,7 @@ final class BuiltInInterviewer {
                 Reply.of(
                         Move.ANSWER,
                         "If the editor offers that language, go ahead. If not, we'll have to stay with this one.");
-            case GIVE_UP -> giveUp();
+            case GIVE_UP, MOVE_ON -> giveUp();
             case ASK_MEANING -> rephrase();
             case DONE, CHECK_WORK -> done();
             case READY -> ready();

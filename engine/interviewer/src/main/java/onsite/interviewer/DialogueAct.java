@@ -17,6 +17,8 @@ public enum DialogueAct implements KebabCaseEnum {
     /// "What do you mean?"
     ASK_MEANING,
     ASK_REPEAT,
+    /// "Let's move on."
+    MOVE_ON,
     GIVE_UP,
     STUCK,
     /// "I think that's it."

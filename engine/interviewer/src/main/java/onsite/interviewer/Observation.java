@@ -12,4 +12,10 @@ public sealed interface Observation {
 
     /// They dealt with a topic of the [onsite.rubrics.TurnRequest], so it needs no question.
     record Covered(String topic) implements Observation {}
+
+    /// They want to go on to the next stage or question.
+    record MoveOn() implements Observation {}
+
+    /// They agree with everything that was only proposed.
+    record Confirmation() implements Observation {}
 }

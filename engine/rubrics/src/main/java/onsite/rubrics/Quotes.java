@@ -37,6 +37,13 @@ public final class Quotes {
                 .isPresent();
     }
 
+    /// Whether a note can rest on it. A whole message may be shorter than a quote, like the answer "Before."
+    public static boolean isEvidence(String quote, List<String> messages) {
+        List<String> quoted = words(quote);
+        return isQuote(quote, messages)
+                || (!quoted.isEmpty() && messages.stream().map(Quotes::words).anyMatch(quoted::equals));
+    }
+
     public static Optional<Passage> find(String quote, List<String> messages) {
         String letters = String.join("", words(quote));
         return messages.stream()

@@ -24,13 +24,15 @@ import onsite.exercise.interview.Level;
 /// @param notes what the interviewer knows and the candidate doesn't, by name; never reference code
 /// @param work the candidate's code or drawing, and its results; may be empty
 /// @param conversation ends with the message to react to
+/// @param listenFor what to take notes on, by id: a description, and the form of its value
 public record TurnRequest(
         String statement,
         SequencedMap<String, String> facts,
         SequencedMap<String, String> topics,
         SequencedMap<String, String> notes,
         String work,
-        List<Exchange> conversation) {
+        List<Exchange> conversation,
+        SequencedMap<String, String> listenFor) {
     private static final String UNKNOWN = "unknown";
     private static final String HINT = "hint";
     private static final int QUESTION_WORDS_MAX = 30;
@@ -52,6 +54,19 @@ public record TurnRequest(
     /// Keeps a long round within a small context.
     private static final int EXCHANGES_MAX = 40;
 
+    private static final int VALUE_CHARACTERS_MAX = 500;
+
+    /// A request that takes no notes.
+    public TurnRequest(
+            String statement,
+            SequencedMap<String, String> facts,
+            SequencedMap<String, String> topics,
+            SequencedMap<String, String> notes,
+            String work,
+            List<Exchange> conversation) {
+        this(statement, facts, topics, notes, work, conversation, new LinkedHashMap<>());
+    }
+
     /// A request without private notes.
     public TurnRequest(
             String statement,
@@ -60,6 +75,10 @@ public record TurnRequest(
             String work,
             List<Exchange> conversation) {
         this(statement, facts, topics, new LinkedHashMap<>(), work, conversation);
+    }
+
+    public TurnRequest listeningFor(SequencedMap<String, String> wanted) {
+        return new TurnRequest(statement, facts, topics, notes, work, conversation, wanted);
     }
 
     /// A rubric's criteria as topics.
@@ -85,6 +104,9 @@ public record TurnRequest(
         ObjectNode round = Resources.JSON.createObjectNode().put("statement", statement);
         round.set("facts", Resources.JSON.valueToTree(facts));
         round.set("topics", Resources.JSON.valueToTree(topics));
+        if (!listenFor.isEmpty()) {
+            round.set("listenFor", Resources.JSON.valueToTree(listenFor));
+        }
         if (!notes.isEmpty()) {
             round.set("private", Resources.JSON.valueToTree(notes));
         }
@@ -100,6 +122,28 @@ public record TurnRequest(
     ///
     /// @return empty if the reply isn't a turn at all
     public Optional<Turn> check(String reply) {
+        // Nested objects count as replies, too, so these keys must come from the one that has the words.
+        JsonNode whole = JsonReplies.objectWith(reply, "say").orElse(MissingNode.getInstance());
+        return decision(reply)
+                .map(turn -> turn.noting(
+                        heard(whole.path("heard")), whole.path("moveOn").asBoolean()));
+    }
+
+    private List<Turn.Heard> heard(JsonNode notes) {
+        List<String> words = conversation.stream().map(Exchange::candidate).toList();
+        return notes.valueStream()
+                .map(note -> new Turn.Heard(
+                        note.path("about").asText(""),
+                        note.path("value").asText("").strip(),
+                        note.path("quote").asText("").strip()))
+                .filter(note ->
+                        listenFor.containsKey(note.about()) && note.value().length() <= VALUE_CHARACTERS_MAX)
+                .filter(note -> Quotes.isEvidence(note.quote(), words))
+                .distinct()
+                .toList();
+    }
+
+    private Optional<Turn> decision(String reply) {
         Map<String, JsonNode> given = JsonReplies.values(reply, List.of("facts", "say", "covered", "probe"));
         if (given.isEmpty()) {
             return Optional.empty();

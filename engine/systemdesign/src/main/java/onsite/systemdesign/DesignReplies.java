@@ -70,7 +70,7 @@ record DesignReplies(DesignSession now, Duration left, Optional<DrawingCheck> ch
     Reply reply(CandidateMessage message, String objection) {
         return switch (message.act()) {
             case NO -> followUp("");
-            case GIVE_UP -> onward(Move.ANSWER).after("Okay.");
+            case GIVE_UP, MOVE_ON -> onward(Move.ANSWER).after("Okay.");
             case READY -> now.step() == DesignPhase.DESIGN ? answer("Go ahead.") : onward(Move.ANSWER);
             case ASK_MEANING -> answer(rephrase());
             case RESTATE -> answer("Here's how I'd put it: " + now.interview().problem());

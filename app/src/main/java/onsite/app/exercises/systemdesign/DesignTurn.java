@@ -56,7 +56,7 @@ record DesignTurn(
                         && !talk.failure().isEmpty())
                 .map(each -> Duration.between(each.at(), app.now()))
                 .toList();
-        TurnLoop.Model model = ModelTurns.of(context, app.ownModel(), failureAges);
+        TurnLoop.Model model = ModelTurns.of(context, app.ownModel(), failureAges, app.now());
         return ModelTurns.isGiven(context)
                 ? request -> model.decide(() -> DesignTurns.withLaterDives(request.get(), now))
                 : model;

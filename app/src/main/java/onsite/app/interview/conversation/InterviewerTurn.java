@@ -123,7 +123,13 @@ public final class InterviewerTurn {
                 .filter(each -> !each.getValue().failure().isEmpty())
                 .map(each -> item.used().minus(item.at(each.getKey())))
                 .toList();
-        return new TurnLoop(policy, ModelTurns.of(request.context(), mock.app().ownModel(), failureAges));
+        return new TurnLoop(
+                policy,
+                ModelTurns.of(
+                        request.context(),
+                        mock.app().ownModel(),
+                        failureAges,
+                        mock.app().now()));
     }
 
     /// Answers a question that the candidate picked from the suggestions.

@@ -1,26 +1,20 @@
 package onsite.app.platform.modelclient;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.DateTimeException;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import onsite.app.platform.modelclient.LanguageModelClient.Unavailable;
 import onsite.app.platform.store.StoreException;
-import onsite.app.platform.terminal.AtomicFile;
 import onsite.app.platform.text.RecordJson;
 import onsite.rubrics.Exam;
 import onsite.rubrics.Finding;
 
-/// Remembers that the model in Setup passed the readers' exam. A pass belongs to the address, the model's name and the
-/// version of the exam. It expires, because a name can hide a new model.
+/// Gives the readers' exam to the model in Setup, and remembers its [ExamPass].
 public record ExamRecord(Path file) {
-    private static final Duration VALID = Duration.ofDays(30);
 
     /// @param findings for the first answers of an unfinished exam
     record Progress(String examinee, Instant began, List<Map<String, Finding>> findings) {
@@ -30,14 +24,7 @@ public record ExamRecord(Path file) {
     }
 
     public boolean hasPassed(LlmEndpoint server, Instant now) {
-        try {
-            List<String> lines = Files.readAllLines(file);
-            return lines.size() == 2
-                    && lines.getFirst().equals(examinee(server))
-                    && Instant.parse(lines.getLast()).plus(VALID).isAfter(now);
-        } catch (IOException | DateTimeException e) {
-            return false;
-        }
+        return pass().isHeldBy(server, now);
     }
 
     /// Gives the exam, unless the model has passed it. An exam that was interrupted goes on where it stopped.
@@ -48,10 +35,10 @@ public record ExamRecord(Path file) {
         if (hasPassed(server, now)) {
             return Optional.empty();
         }
-        Progress before = progress(server, now).orElse(new Progress(examinee(server), now, List.of()));
+        Progress before = progress(server, now).orElse(new Progress(pass().examinee(server), now, List.of()));
         Optional<String> failure = model.reader().examine(before.findings(), findings -> save(before.with(findings)));
         if (failure.isEmpty()) {
-            write(file, examinee(server) + "\n" + now + "\n");
+            pass().grant(server, now);
         }
         forgetProgress();
         return failure;
@@ -60,15 +47,15 @@ public record ExamRecord(Path file) {
     private Optional<Progress> progress(LlmEndpoint server, Instant now) {
         try {
             return Optional.of(RecordJson.read(Files.readString(progressFile()), Progress.class))
-                    .filter(it -> it.examinee().equals(examinee(server)))
-                    .filter(it -> it.began().plus(VALID).isAfter(now));
+                    .filter(it -> it.examinee().equals(pass().examinee(server)))
+                    .filter(it -> it.began().plus(ExamPass.VALID).isAfter(now));
         } catch (IOException | IllegalArgumentException e) {
             return Optional.empty();
         }
     }
 
     private void save(Progress progress) {
-        write(progressFile(), RecordJson.write(progress));
+        ExamPass.write(progressFile(), RecordJson.write(progress));
     }
 
     private void forgetProgress() {
@@ -83,15 +70,7 @@ public record ExamRecord(Path file) {
         return file.resolveSibling("language-model-exam-progress.json");
     }
 
-    private static void write(Path to, String text) {
-        try {
-            AtomicFile.write(to, out -> out.write(text.getBytes(StandardCharsets.UTF_8)));
-        } catch (IOException e) {
-            throw new StoreException("Onsite can't write " + to + ".", e);
-        }
-    }
-
-    private static String examinee(LlmEndpoint server) {
-        return server + ", exam " + Integer.toHexString(Exam.WHOLE.version());
+    private ExamPass pass() {
+        return new ExamPass(file, Exam.WHOLE.version());
     }
 }

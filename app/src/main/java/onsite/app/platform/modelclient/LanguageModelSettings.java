@@ -7,10 +7,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.Properties;
 import onsite.app.platform.store.StoreException;
 import onsite.app.platform.terminal.AtomicFile;
+import onsite.rubrics.NoteTakingExam;
 
 /// The candidate's language model settings. Thread-safe.
 ///
@@ -96,5 +98,26 @@ public final class LanguageModelSettings {
         } catch (IOException e) {
             throw new StoreException("Onsite can't delete " + file + ".", e);
         }
+    }
+
+    /// Whether the model has passed the exam for taking notes, so that they count without a click.
+    public boolean takesNotes(Instant now) {
+        return get().filter(model -> notesPass().isHeldBy(model.server(), now)).isPresent();
+    }
+
+    /// Gives the exam for taking notes, which takes a few requests.
+    ///
+    /// @return why the model failed, as a sentence; empty if it passed
+    public Optional<String> examineNoteTaking(LanguageModelClient model, Instant now)
+            throws LanguageModelClient.Unavailable {
+        Optional<String> failure = NoteTakingExam.WHOLE.give(model.reader().model());
+        if (failure.isEmpty()) {
+            notesPass().grant(model.server(), now);
+        }
+        return failure;
+    }
+
+    private ExamPass notesPass() {
+        return new ExamPass(file.resolveSibling("language-model-notes-exam.txt"), NoteTakingExam.WHOLE.version());
     }
 }

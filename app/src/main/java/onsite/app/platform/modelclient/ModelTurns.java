@@ -2,6 +2,7 @@ package onsite.app.platform.modelclient;
 
 import io.javalin.http.Context;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -31,18 +32,29 @@ public final class ModelTurns {
     /// use it in a transaction.
     ///
     /// @param failureAges how long ago each of the model's failures in this interview was
-    public static TurnLoop.Model of(Context form, LanguageModelSettings settings, List<Duration> failureAges) {
+    public static TurnLoop.Model of(
+            Context form, LanguageModelSettings settings, List<Duration> failureAges, Instant now) {
         if (isGiven(form)) {
             return request -> {
                 String given = FormParams.optionalText(form, "turn", TURN_MAX);
                 return new TurnDecision(
-                        Optional.of(request.get().check(given).orElse(Turn.NONE)), "your assistant", "");
+                        Optional.of(
+                                request.get().check(given).map(Turn::asExamined).orElse(Turn.NONE)),
+                        "your assistant",
+                        "");
             };
         }
         if (failureAges.stream().filter(age -> age.compareTo(COOLDOWN) < 0).count() >= FAILURES_MIN) {
             return TurnLoop.Model.NONE;
         }
-        return request -> settings.get().map(model -> ask(model, request.get())).orElse(TurnDecision.NONE);
+        return request -> settings.get()
+                .map(model -> ask(model, request.get()))
+                .map(decision -> settings.takesNotes(now) ? examined(decision) : decision)
+                .orElse(TurnDecision.NONE);
+    }
+
+    private static TurnDecision examined(TurnDecision decision) {
+        return new TurnDecision(decision.turn().map(Turn::asExamined), decision.model(), decision.failure());
     }
 
     /// Whether an app has sent its decision with the message.

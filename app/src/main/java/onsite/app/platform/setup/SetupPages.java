@@ -52,6 +52,7 @@ public final class SetupPages implements Routes {
         routes.post("/setup/models/folder", this::copy, RouteAccess.OWN_COMPUTER);
         routes.post("/setup/language-model", this::choose, RouteAccess.OWN_COMPUTER);
         routes.post("/setup/language-model/test", this::test, RouteAccess.OWN_COMPUTER);
+        routes.post("/setup/language-model/notes", this::examine, RouteAccess.OWN_COMPUTER);
         routes.post("/setup/language-model/off", this::turnOff, RouteAccess.OWN_COMPUTER);
     }
 
@@ -143,6 +144,21 @@ public final class SetupPages implements Routes {
                     : "It works as an interviewer. As a reader, it skipped questions or made up quotes.";
         } catch (LanguageModelClient.Unavailable e) {
             return "It works as an interviewer, but a reader's longer request failed. " + e.sentence();
+        }
+    }
+
+    private void examine(Context context) {
+        show(context, EMPTY, choice(app.ownModel().get().map(this::examine).orElse("")));
+    }
+
+    private String examine(LanguageModelClient model) {
+        try {
+            return app.ownModel()
+                    .examineNoteTaking(model, app.now())
+                    .map(failure -> "It didn't pass. " + failure + " Its notes only count once you confirm them.")
+                    .orElse("It passed. For the next 30 days, its notes count without a click.");
+        } catch (LanguageModelClient.Unavailable e) {
+            return e.sentence();
         }
     }
 
