@@ -28,7 +28,7 @@ public record PartType(ComponentKind kind, Optional<Product> product) {
                     "(db|database|sql)( server)?|(data)?store|nosql|kv|table|(?<=read )replica|^replica|warehouse"),
             new Term(ComponentKind.INDEX, "index|search( engine)?"),
             new Term(ComponentKind.MODEL, "(model|inference)( server)?|llm"),
-            new Term(ComponentKind.STORAGE, "storage|bucket|blob|files|(object|blob|file) store|data lake"),
+            new Term(ComponentKind.STORAGE, "storage|bucket|blob|files|(object|blob|file) ?store|data lake"),
             new Term(
                     ComponentKind.EXTERNAL,
                     "(external|third party|3rd party).*|psp|bank|provider|card network|payment gateway"),
@@ -59,8 +59,9 @@ public record PartType(ComponentKind kind, Optional<Product> product) {
         return new PartType(product.kind(), Optional.of(product));
     }
 
-    /// Empty if the name has neither a product nor a word for a kind.
-    public static Optional<PartType> guess(String name) {
+    /// Empty if the name has neither a product nor a word for a kind. It tolerates a typo, and missing spaces.
+    public static Optional<PartType> guess(String typed) {
+        String name = PartNameSpelling.corrected(typed, word -> lastKindIn(word).isPresent());
         String head = name.replaceAll("(?i)\\(.*| (for|of|with) .*", "");
         Optional<ComponentKind> kind = lastKindIn(head).or(() -> lastKindIn(name));
         Optional<PartType> product = Product.in(name).map(PartType::of);
