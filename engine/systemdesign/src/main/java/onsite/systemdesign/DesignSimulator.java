@@ -17,6 +17,7 @@ import onsite.simulation.design.OfferedLoad;
 import onsite.simulation.design.RequestKind;
 import onsite.simulation.design.ScheduledChange;
 import onsite.simulation.run.PhaseReport;
+import onsite.simulation.run.ResponseStats;
 import onsite.simulation.run.Simulation;
 import onsite.simulation.run.SimulationResult;
 import onsite.systemdesign.DeepDiveQuestion.Event;
@@ -220,7 +221,19 @@ public record DesignSimulator(DesignInterview interview, ScaleParameters scale, 
                         .toList(),
                 run.timeline().stream().map(part -> part.to() - part.from()).toList(),
                 drawing.cost(),
-                after.all().twice() / (after.to() - after.from()));
+                after.all().twice() / (after.to() - after.from()),
+                run.timeline().stream()
+                        .map(part -> Math.rint(part.all().sent()))
+                        .toList(),
+                run.timeline().stream()
+                        .map(part -> Math.rint(failures(part.all())))
+                        .toList());
+    }
+
+    /// Failed requests per second.
+    private static double failures(ResponseStats answers) {
+        double share = answers.errorRate();
+        return share < 1 ? answers.throughput() * share / (1 - share) : answers.sent();
     }
 
     /// Returns the p99 time to finish all work, for the slowest request type. Work for a hung component is expected

@@ -3,6 +3,7 @@ package onsite.systemdesign;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /// The metrics of one simulation at the true load. Times are in seconds, errors are a fraction.
 ///
@@ -17,6 +18,8 @@ import java.util.Map;
 /// @param seconds the length of each interval
 /// @param cost dollars per month
 /// @param twice requests per second that took effect more than once
+/// @param sent requests per second that clients sent, in each interval; empty if unknown
+/// @param failed failed requests per second, in each interval; empty if unknown
 public record SimulationOutcome(
         double event,
         double load,
@@ -29,23 +32,85 @@ public record SimulationOutcome(
         List<Double> served,
         List<Double> seconds,
         double cost,
-        double twice) {
+        double twice,
+        List<Double> sent,
+        List<Double> failed) {
     public SimulationOutcome {
+        // Outcomes that earlier versions stored have neither.
+        sent = List.copyOf(Objects.requireNonNullElse(sent, List.of()));
+        failed = List.copyOf(Objects.requireNonNullElse(failed, List.of()));
         busy = Map.copyOf(busy);
         served = List.copyOf(served);
         seconds = List.copyOf(seconds);
     }
 
+    /// An outcome that only knows the successes of each interval.
+    public SimulationOutcome(
+            double event,
+            double load,
+            double errors,
+            double latency,
+            double freshness,
+            String bottleneck,
+            double capacity,
+            Map<String, Double> busy,
+            List<Double> served,
+            List<Double> seconds,
+            double cost,
+            double twice) {
+        this(
+                event,
+                load,
+                errors,
+                latency,
+                freshness,
+                bottleneck,
+                capacity,
+                busy,
+                served,
+                seconds,
+                cost,
+                twice,
+                List.of(),
+                List.of());
+    }
+
     SimulationOutcome withFreshness(double changed) {
         return new SimulationOutcome(
-                event, load, errors, latency, changed, bottleneck, capacity, busy, served, seconds, cost, twice);
+                event,
+                load,
+                errors,
+                latency,
+                changed,
+                bottleneck,
+                capacity,
+                busy,
+                served,
+                seconds,
+                cost,
+                twice,
+                sent,
+                failed);
     }
 
     SimulationOutcome withIdle(List<String> parts) {
         var changed = new HashMap<>(busy);
         parts.forEach(part -> changed.put(part, 0.0));
         return new SimulationOutcome(
-                event, load, errors, latency, freshness, bottleneck, capacity, changed, served, seconds, cost, twice);
+                event,
+                load,
+                errors,
+                latency,
+                freshness,
+                bottleneck,
+                capacity,
+                changed,
+                served,
+                seconds,
+                cost,
+                twice,
+                sent,
+                failed);
     }
 
     public double of(ServiceObjective.Measure measure) {

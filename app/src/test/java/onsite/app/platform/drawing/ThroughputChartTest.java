@@ -2,7 +2,11 @@ package onsite.app.platform.drawing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import java.util.List;
+import onsite.app.platform.text.Json;
+import onsite.systemdesign.SimulationOutcome;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -15,5 +19,27 @@ class ThroughputChartTest {
                         .getLast()
                         .label())
                 .isEqualTo(label);
+    }
+
+    private static SimulationOutcome stored(String more) throws JsonProcessingException {
+        return Json.MAPPER.readValue("""
+                {"event": 1, "load": 1000, "errors": 0.9, "latency": 1, "freshness": 0, "bottleneck": "web",
+                 "capacity": 100, "busy": {}, "served": [100, 100], "seconds": [1, 1], "cost": 1, "twice": 0
+                """ + more + "}", SimulationOutcome.class);
+    }
+
+    @Test
+    void aFailingSpikeShowsThoughTheSuccessesStayFlat() throws JsonProcessingException {
+        ThroughputChart chart = ThroughputChart.of(stored(", \"sent\": [100, 1000], \"failed\": [0, 900]"));
+        assertThat(chart.served()).isEqualTo("M128.0 177.1L256.0 177.1");
+        assertThat(chart.sent()).isEqualTo("M128.0 177.1L256.0 42.9");
+        assertThat(chart.failed()).isEqualTo("M128.0 192.0L256.0 57.8");
+    }
+
+    @Test
+    void anOutcomeOfAnEarlierVersionShowsItsSuccesses() throws JsonProcessingException {
+        ThroughputChart chart = ThroughputChart.of(stored(""));
+        assertThat(chart.served()).isNotEmpty();
+        assertThat(chart.sent() + chart.failed()).isEmpty();
     }
 }
