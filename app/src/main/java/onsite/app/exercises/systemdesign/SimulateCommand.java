@@ -14,6 +14,7 @@ import onsite.app.platform.terminal.Terminal;
 import onsite.app.platform.text.Json;
 import onsite.app.platform.text.SizeLimit;
 import onsite.app.platform.text.TextFileDecoder;
+import onsite.app.platform.text.TextLayout;
 import onsite.catalog.Diagnostic;
 import onsite.catalog.Diagnostics;
 import onsite.simulation.advice.SuggestedFix;
@@ -21,6 +22,8 @@ import onsite.simulation.design.Architecture;
 import onsite.simulation.design.ArchitectureFile;
 import onsite.simulation.run.Simulation;
 import onsite.simulation.run.SimulationResult;
+import onsite.systemdesign.imports.DrawingImporter;
+import onsite.systemdesign.imports.DrawingReader;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -32,9 +35,17 @@ import picocli.CommandLine.Parameters;
             "docs/designs.md shows the format, and content/failures has examples."
         })
 public final class SimulateCommand implements Callable<Integer> {
+    private static final String ASSUMED_LOAD = "load: {rate: 100/s}\n";
+    private static final String MISSING = "Nothing was simulated, because a drawing has no load, sizes or objective. "
+            + "This design file assumes 100 requests a second, one machine for each part, and 90% cache hits. "
+            + "Every request follows every arrow, and waits for the answer. "
+            + "Save it as design.yaml, correct these assumptions, and simulate that file.";
+
     private final Terminal terminal;
 
-    @Parameters(paramLabel = "FILE", description = "an architecture in YAML")
+    @Parameters(
+            paramLabel = "FILE",
+            description = "an architecture in YAML, or an Excalidraw or Mermaid drawing to convert")
     private Path file = Path.of("");
 
     @Option(names = "--json", description = "print one JSON object")
@@ -49,7 +60,20 @@ public final class SimulateCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws JsonProcessingException {
-        Architecture architecture = architecture();
+        String text = read();
+        var diagnostics = new Diagnostics();
+        Optional<Architecture> design = ArchitectureFile.read(text, diagnostics.in(file));
+        if (design.isPresent()) {
+            return simulate(design.get());
+        }
+        if (DrawingReader.isDrawing(text)) {
+            return printAsDesign(text);
+        }
+        throw new BadInputException(
+                diagnostics.all().stream().map(Diagnostic::toString).collect(Collectors.joining("\n")));
+    }
+
+    private int simulate(Architecture architecture) throws JsonProcessingException {
         SimulationResult run;
         Optional<SuggestedFix> remedy = Optional.empty();
         try (var progress = new ProgressLine(terminal)) {
@@ -74,18 +98,31 @@ public final class SimulateCommand implements Callable<Integer> {
                 : ExitCode.NOT_ACCEPTED;
     }
 
-    private Architecture architecture() {
-        var diagnostics = new Diagnostics();
+    private String read() {
         if (!Files.exists(file)) {
             throw new BadInputException(file + ": there is no such file");
         }
-        var limit = new SizeLimit(1, "a design", "Is it the right file?");
-        String text = TextFileDecoder.decode(InputFile.read(file, limit));
-        var architecture = ArchitectureFile.read(text, diagnostics.in(file));
-        if (architecture.isPresent()) {
-            return architecture.get();
+        // An Excalidraw file includes its images.
+        var limit =
+                new SizeLimit(file.toString().endsWith(".excalidraw") ? 50 : 1, "a design", "Is it the right file?");
+        return TextFileDecoder.decode(InputFile.read(file, limit));
+    }
+
+    /// A drawing has no load and no sizes, so a result would only show our guesses.
+    private int printAsDesign(String drawing) {
+        DrawingImporter.Result imported;
+        try {
+            imported = DrawingImporter.into(ASSUMED_LOAD, DrawingReader.read(drawing), false);
+        } catch (IllegalArgumentException e) {
+            throw new BadInputException(file + ": " + e.getMessage(), e);
         }
-        throw new BadInputException(
-                diagnostics.all().stream().map(Diagnostic::toString).collect(Collectors.joining("\n")));
+        if (json) {
+            throw new BadInputException(
+                    file + ": a drawing has no load to simulate. Leave out --json to print it as a design file.");
+        }
+        terminal.out().print(imported.text());
+        terminal.out().flush();
+        String advice = (imported.notice() + " " + MISSING).strip();
+        throw new BadInputException(String.join("\n", TextLayout.wrapped(advice, Terminal.WIDTH)));
     }
 }

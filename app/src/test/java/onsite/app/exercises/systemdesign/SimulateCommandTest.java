@@ -165,4 +165,21 @@ class SimulateCommandTest {
     void aRefusalSaysTheLimit() throws IOException {
         assertThat(simulate("#".repeat(1_000_001)).err()).contains("1 MB, the limit for a design");
     }
+
+    @Test
+    void aDrawingIsPrintedAsADesignThatRuns() throws IOException {
+        Ran ran = simulate(
+                "graph LR\n  Browser --> API[Links API]\n  API --> Cache[(Redis)]\n  API --> DB[(Postgres)]\n");
+        assertThat(ran.out()).contains("entry: Links API", "product: redis", "product: postgres");
+        assertThat(ran.err()).startsWith("Nothing was simulated, because a drawing has no load");
+        assertThat(ran.exit()).isEqualTo(2);
+        assertThat(simulate(ran.out()).out()).startsWith("Keeps up with the load");
+    }
+
+    @Test
+    void anotherKindOfDiagramIsNamed() throws IOException {
+        Ran ran = simulate("sequenceDiagram\n  A->>B: hi\n");
+        assertThat(ran.err()).contains("Onsite can't read a sequence diagram.");
+        assertThat(ran.out()).isEmpty();
+    }
 }

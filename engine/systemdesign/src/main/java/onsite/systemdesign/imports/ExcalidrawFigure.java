@@ -1,0 +1,82 @@
+package onsite.systemdesign.imports;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/// The elements that people see as one thing: a shape or a grouped icon, with its text. It grows as the parser finds
+/// more of them.
+final class ExcalidrawFigure {
+    private final List<ExcalidrawElement> elements;
+    private Bounds bounds;
+
+    /// @param elements at least one
+    ExcalidrawFigure(List<ExcalidrawElement> elements) {
+        this.elements = new ArrayList<>(elements);
+        bounds = Bounds.around(elements.stream().map(ExcalidrawElement::bounds).toList());
+    }
+
+    String id() {
+        return elements.getFirst().id();
+    }
+
+    Bounds bounds() {
+        return bounds;
+    }
+
+    List<ExcalidrawElement> elements() {
+        return List.copyOf(elements);
+    }
+
+    /// Adds a text without changing the bounds, because a text may stick out.
+    void label(ExcalidrawElement text) {
+        elements.add(text);
+    }
+
+    void absorb(ExcalidrawFigure other) {
+        elements.addAll(other.elements);
+        bounds = bounds.union(other.bounds);
+    }
+
+    boolean has(String id) {
+        return elements.stream().anyMatch(each -> each.id().equals(id));
+    }
+
+    boolean hasText() {
+        return elements.stream().anyMatch(each -> !each.text().isEmpty());
+    }
+
+    boolean isFrame() {
+        return elements.getFirst().isFrame();
+    }
+
+    /// The shape's own label, and then the other texts from top to bottom.
+    String text() {
+        return elements.stream()
+                .filter(each -> !each.text().isEmpty())
+                .sorted(Comparator.<ExcalidrawElement, Boolean>comparing(
+                                each -> !each.container().equals(id()))
+                        .thenComparingDouble(each -> each.bounds().top()))
+                .map(ExcalidrawElement::text)
+                .collect(Collectors.joining("\n"));
+    }
+
+    /// Excalidraw has no cylinder, so people draw one: a flat ellipse as the lid of something taller.
+    boolean isCylinder() {
+        List<ExcalidrawElement> strokes =
+                elements.stream().filter(each -> !each.is("text")).toList();
+        if (strokes.size() < 2) {
+            return false;
+        }
+        Bounds whole =
+                Bounds.around(strokes.stream().map(ExcalidrawElement::bounds).toList());
+        return strokes.stream()
+                .filter(each -> each.is("ellipse"))
+                .map(ExcalidrawElement::bounds)
+                .anyMatch(lid -> lid.width() > 2 * lid.height()
+                        && lid.width() > 0.85 * whole.width()
+                        && whole.height() > 2 * lid.height()
+                        && lid.top() - whole.top() < lid.height() / 2);
+    }
+}

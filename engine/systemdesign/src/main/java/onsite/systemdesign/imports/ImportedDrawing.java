@@ -1,0 +1,51 @@
+package onsite.systemdesign.imports;
+
+import java.util.List;
+import java.util.Optional;
+import onsite.systemdesign.DiagramLayout.Position;
+
+/// A drawing from another tool, as it was drawn.
+///
+/// @param skipped what couldn't be read, as phrases such as `2 images`
+public record ImportedDrawing(
+        List<Box> boxes, List<Group> groups, List<Link> links, List<Note> notes, List<String> skipped) {
+    /// The limit on boxes plus arrows plus notes, which is also the whiteboard's.
+    static final int SIZE_MAX = 300;
+
+    public ImportedDrawing {
+        boxes = List.copyOf(boxes);
+        groups = List.copyOf(groups);
+        links = List.copyOf(links);
+        notes = List.copyOf(notes);
+        skipped = List.copyOf(skipped);
+    }
+
+    /// @param text may be empty, or have several lines
+    public record Box(String id, String text, boolean isCylinder, Optional<Position> at) {}
+
+    /// A subgraph, a frame, or a shape around boxes.
+    ///
+    /// @param title may be empty
+    /// @param members the ids of its boxes, including those of the groups in it
+    public record Group(String id, String title, List<String> members, Optional<Position> at) {
+        public Group {
+            members = List.copyOf(members);
+        }
+    }
+
+    /// @param from and `to` are ids of boxes or groups
+    /// @param label may be empty
+    public record Link(String from, String to, String label, boolean isTwoWay) {}
+
+    public record Note(String text, Optional<Position> at) {}
+
+    static IllegalArgumentException tooLarge() {
+        return new IllegalArgumentException("This drawing is too large: the limit is " + SIZE_MAX
+                + " boxes, arrows and notes. Copy only the part that you need.");
+    }
+
+    /// Such as `2 images`; none for a count of zero.
+    static List<String> counted(long count, String one, String many) {
+        return count == 0 ? List.of() : List.of(count == 1 ? one : count + " " + many);
+    }
+}
