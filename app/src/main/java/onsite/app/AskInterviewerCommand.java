@@ -113,7 +113,7 @@ final class AskInterviewerCommand implements Runnable {
                 new Transcript(List.of(Line.of(Narrator.opening(brief)))),
                 new Situation.Progress(false, false, Costs.NONE, false, true, false, false),
                 LEFT,
-                Narrator.onward(false),
+                false,
                 Situation.Draft.of(new WorkCheck.Untouched()));
         WorkMessage message = WorkMessage.of(CandidateMessage.of(typed).asQuestion(), now);
         return WorkPolicy.hearing(now, ClarifyingQuestions.answers(questionMatcher, brief), message, false);

@@ -144,7 +144,7 @@ async function startEditor(problem) {
         try {
           const html = await fetchPage(location.pathname);
           if (!runs.finish(run)) return;
-          takeParts(html, ["runs", "session-head", "talk-log"]);
+          takeParts(html, ["runs", "session-head", "talk-log", "heard"]);
           judged = run.text;
           showOutdated();
           say(document.querySelector("#runs .verdict-line .verdict")?.textContent.trim() ?? "Judged");
@@ -189,9 +189,7 @@ async function startEditor(problem) {
     if (runs.isBusy() && what === "run") return say("Wait for the last run to finish");
     if (runs.isPending({ what, code })) return say("This code is already submitted");
     trouble("");
-    const explained = isExplained();
-    showTab(explained ? "show-result" : "show-talk");
-    byId("tests").open = explained && !document.querySelector("#own-tests tbody");
+    showTab("show-result");
     words("Sending");
     try {
       drafts.step(language);
@@ -201,8 +199,13 @@ async function startEditor(problem) {
     } catch (error) {
       showBusy();
       words("");
-      trouble(error instanceof TypeError ? "Onsite isn't responding. Is it still running?" : error.message, error instanceof TypeError || (explained && !byId("tests").open));
-      await look(); // the interviewer may have asked for an approach or a test
+      trouble(error instanceof TypeError ? "Onsite isn't responding. Is it still running?" : error.message, error instanceof TypeError);
+      // With a friend, code only runs after an approach and a test.
+      if (document.querySelector("#presence:not([hidden])")) {
+        showTab(isExplained() ? "show-result" : "show-talk");
+        byId("tests").open = isExplained() && !document.querySelector("#own-tests tbody");
+      }
+      await look(); // the interviewer may have asked for one
     }
   }
 

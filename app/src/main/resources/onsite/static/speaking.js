@@ -4,7 +4,7 @@ import { fetchPage } from "./page.js";
 import * as voice from "./aloud.js";
 import { EchoGate } from "./voice/echo-gate.js";
 import { HandsFree } from "./voice/hands-free.js";
-import { findOffer, offerInFirstRound, showOffer } from "./room/model-offer.js";
+import { findOffer, showOffer } from "./room/model-offer.js";
 import { NEEDS_HTTPS, clockOffset, record } from "./recorder.js";
 import { findForm, stayQuietWhile } from "./room/talk.js";
 
@@ -173,7 +173,6 @@ if (toggle) {
   addEventListener("submit", finishBeforeLeaving, true);
   stayQuietWhile(() => recorder !== null && isLive() && (handsFree.isBusy || gate.isClosed));
   resume();
-  offerInFirstRound(subject);
 
   const typed = () => recorder?.mark("typed");
   document.addEventListener("input", ({ target }) => bar.contains(target) || typed());

@@ -1,8 +1,7 @@
-// Offers the local models in the first round. The page only has a place for that if this person may install them.
-import { keep, kept, takeParts } from "../page.js";
+// Offers the local models to somebody who turns on hands-free without them.
+// The page only has a place for that if this person may install them.
+import { takeParts } from "../page.js";
 import { fetchPage } from "../shared/requests.js";
-
-const OFFERED_IN = "onsite.models-offered";
 
 export const findOffer = () => document.getElementById("model-offer");
 
@@ -11,16 +10,8 @@ export async function showOffer() {
   takeParts(await fetchPage("/setup/models/offer").catch(() => ""), ["model-offer"]);
 }
 
-/** @param {string} round */
-export function offerInFirstRound(round) {
-  if ((kept(OFFERED_IN) ?? round) !== round) return;
-  keep(OFFERED_IN, round);
-  showOffer();
-}
-
 document.addEventListener("click", ({ target }) => {
   if (target !== document.getElementById("offer-dismiss")) return;
-  keep(OFFERED_IN, "dismissed");
   findOffer()?.setAttribute("hidden", "");
   document.getElementById("voice-switch")?.focus();
 });

@@ -62,7 +62,18 @@ async function post(form, address, fields) {
   const body = new URLSearchParams(fields);
   for (const input of form.querySelectorAll("input")) if (input.type === "hidden") body.set(input.name, input.value);
   const html = await postForm(address, body);
-  if (html) takeParts(html, (form.dataset.talk ?? "").split(" "));
+  if (html && !followRound(html)) takeParts(html, (form.dataset.talk ?? "").split(" "));
+}
+
+/**
+ * Loads the round's next question if the interviewer has moved on to it.
+ * @param {string} html
+ */
+function followRound(html) {
+  const { round, item } = document.getElementById("talk")?.dataset ?? {};
+  if (!round || parsePage(html).getElementById("talk")?.dataset.item === item) return false;
+  location.assign(round);
+  return true;
 }
 
 /** @param {string} text */

@@ -25,7 +25,7 @@ public record Agenda(
             "Take a minute to read the problem. What would you like to know first?",
             "How would you solve it?",
             "Go ahead and code it.",
-            "Try it on a test of your own, and then submit it.",
+            "Run a test of your own, or walk me through one, and then submit.",
             List.of("argument"),
             List.of());
 
@@ -51,7 +51,7 @@ public record Agenda(
                 "We won't run any code today, so you'll test it by hand. " + opening,
                 askApproach,
                 goAhead,
-                "Add your own test below the editor, walk me through it, and then submit.",
+                "Walk me through a test of your own, and then submit.",
                 before,
                 after);
     }

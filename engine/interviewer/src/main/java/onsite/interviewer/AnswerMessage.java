@@ -19,10 +19,6 @@ record AnswerMessage(DialogueAct act, boolean answers) {
             "^(?:(?:do|would|are|can|could|did) you|(?:should|shall|can|may) (?:i|we)|is (?:it|this|that|there)|are we"
                     + "|does (?:it|this|that)|how (?:much detail|technical|deep|long should)|what (?:kind|sort|counts))\\b");
 
-    /// Such as "Is the drop on all platforms?"
-    private static final Pattern YES_OR_NO =
-            Pattern.compile("^(?:is|are|do|does|did|has|have) (?:the|we|any\\w*|all)\\b");
-
     private record Wording(DialogueAct act, Pattern pattern) {
         Wording(DialogueAct act, String regex) {
             this(act, Pattern.compile(regex));
@@ -74,11 +70,7 @@ record AnswerMessage(DialogueAct act, boolean answers) {
     }
 
     private static DialogueAct classify(String sentence) {
-        String plain = sentence.toLowerCase(Locale.ROOT)
-                .replaceAll("['’]", "")
-                .replaceAll("[^\\p{L}\\p{N}]+", " ")
-                .strip();
-        String words = LEAD_IN.matcher(plain).replaceFirst("");
+        String words = LEAD_IN.matcher(plain(sentence)).replaceFirst("");
         if (Wordings.countWords(words) > REQUEST_WORDS_MAX) {
             return DialogueAct.STATEMENT;
         }
@@ -92,6 +84,7 @@ record AnswerMessage(DialogueAct act, boolean answers) {
                 .orElseGet(() -> classifyByAct(sentence, words));
     }
 
+    /// A sentence that ends with a question mark addresses the interviewer, unless it's reported or rhetorical.
     private static DialogueAct classifyByAct(String sentence, String words) {
         boolean addressed = TO_INTERVIEWER.matcher(words).find();
         boolean mayAsk = sentence.endsWith("?")
@@ -100,13 +93,26 @@ record AnswerMessage(DialogueAct act, boolean answers) {
             return DialogueAct.STATEMENT;
         }
         DialogueAct act = CandidateMessage.of(sentence).act();
+        boolean asks = sentence.endsWith("?") && (addressed || !Wordings.matches("rhetorical", sentence));
         return switch (act) {
             case ASK_REPEAT, ASK_MEANING, ASK_TIME_LEFT, ASK_SCORE -> act;
             case ASK_HINT, ASK_SOLUTION -> DialogueAct.ASK_HINT;
-            default ->
-                (addressed || YES_OR_NO.matcher(words).find()) && sentence.endsWith("?")
-                        ? DialogueAct.QUESTION
-                        : DialogueAct.STATEMENT;
+            case MOVE_ON -> DialogueAct.GIVE_UP;
+            default -> asks ? DialogueAct.QUESTION : DialogueAct.STATEMENT;
         };
+    }
+
+    /// Whether a question leaves the interviewer a choice that the candidate can just as well make.
+    static boolean asksForPreference(String text) {
+        String words =
+                LEAD_IN.matcher(plain(Wordings.sentences(text).getLast())).replaceFirst("");
+        return words.contains(" or ") || TO_INTERVIEWER.matcher(words).find();
+    }
+
+    private static String plain(String sentence) {
+        return sentence.toLowerCase(Locale.ROOT)
+                .replaceAll("['’]", "")
+                .replaceAll("[^\\p{L}\\p{N}]+", " ")
+                .strip();
     }
 }

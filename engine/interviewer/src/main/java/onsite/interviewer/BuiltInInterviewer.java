@@ -6,6 +6,8 @@ import onsite.rubrics.Turn;
 
 /// Replies by rule to a message about a piece of work.
 final class BuiltInInterviewer {
+    private static final Topic GO_ON = new Topic.Instruction("go-on");
+
     private final Situation now;
     private final Transcript transcript;
     private final FactAnswers facts;
@@ -68,13 +70,34 @@ final class BuiltInInterviewer {
 
     /// Someone who is stuck on a question about finished work gets the next question, and no hint.
     Optional<Reply> passOver() {
-        return message.act() == DialogueAct.STUCK && isReviewing()
+        return message.act() == DialogueAct.STUCK && now.isReviewing()
                 ? Optional.of(work.next().after("That's okay."))
                 : Optional.empty();
     }
 
     /// For a message that is neither small talk nor about hints.
     Reply reply() {
+        Reply reply = byAct();
+        boolean ignoresQuestion = reply.equals(Reply.SILENCE) && message.text().endsWith("?");
+        return ignoresQuestion ? unsure() : reply;
+    }
+
+    /// Admits that the rules are at a loss, and says what they can do at this point.
+    private Reply unsure() {
+        String options;
+        if (now.progress().solved()) {
+            options = "I can repeat my question, or we can move on.";
+        } else if (now.progress().started()) {
+            options = "I can answer a question about the requirements, read what you've written, or give you a hint.";
+        } else {
+            options = "I can answer a question about the requirements, hear your plan, or give you a hint.";
+        }
+        // A question about finished work still stands afterward.
+        return Reply.of(now.isReviewing() ? Move.ANSWER : Move.ASK_ASSUMPTION, options)
+                .after(transcript.vary("I'm not sure what you're asking.", "Sorry, I don't have an answer to that."));
+    }
+
+    private Reply byAct() {
         boolean mayRethink = !now.progress().started()
                 && (message.act() == DialogueAct.STATEMENT || message.act() == DialogueAct.QUESTION);
         if (mayRethink && message.retracts() && facts.askedFor(message).isEmpty()) {
@@ -86,7 +109,7 @@ final class BuiltInInterviewer {
                 Reply.of(
                         Move.ANSWER,
                         "If the editor offers that language, go ahead. If not, we'll have to stay with this one.");
-            case GIVE_UP, MOVE_ON -> giveUp();
+            case GIVE_UP -> giveUp();
             case ASK_MEANING -> rephrase();
             case DONE, CHECK_WORK -> done();
             case READY -> ready();
@@ -100,12 +123,6 @@ final class BuiltInInterviewer {
             case QUESTION -> question();
             default -> statement().withFacts(facts.askedFor(message));
         };
-    }
-
-    private boolean isReviewing() {
-        return now.pending() == Move.REVIEW
-                || now.pending() == Move.FOLLOW_UP
-                || now.pending() == Move.ASK_FINAL_COMPLEXITY;
     }
 
     private Reply restate() {
@@ -148,12 +165,15 @@ final class BuiltInInterviewer {
 
     /// The facts are about the original exercise.
     private static Reply rephraseFollowUp() {
-        return Reply.of(Move.ANSWER, "That's up to you. Assume what seems realistic, and tell me what would change.");
+        return Reply.of(
+                Move.ANSWER,
+                "I have no more details on that one. Assume what seems realistic, and tell me what would change. Or we"
+                        + " can move on.");
     }
 
     /// "That's it" can also end a plan, or an answer.
     private Reply done() {
-        if (isReviewing() && message.explains()) {
+        if (now.isReviewing() && message.explains()) {
             return statement();
         }
         return now.isPlanning() && !now.progress().started() ? plan.next() : work.review();
@@ -169,7 +189,7 @@ final class BuiltInInterviewer {
     }
 
     private Reply checkIn() {
-        if (isReviewing()) {
+        if (now.isReviewing()) {
             return statement();
         }
         if (now.isPlanning()) {
@@ -213,7 +233,7 @@ final class BuiltInInterviewer {
 
     private Reply question() {
         // People often give an answer or a plan as a question.
-        boolean answers = message.describesPlan() || !message.claim().time().isEmpty() || isReviewing();
+        boolean answers = message.describesPlan() || !message.claim().time().isEmpty() || now.isReviewing();
         if (now.pending() == Move.FOLLOW_UP) {
             return message.describesPlan() || message.isLong() || message.text().endsWith("ight?")
                     ? statement()
@@ -232,21 +252,21 @@ final class BuiltInInterviewer {
         Optional<Reply> answer = facts.answer(message);
         boolean aboutOwnWork =
                 (message.text().endsWith("right?") && !message.isShort()) || reportsRepair(message, transcript);
-        if (answer.isEmpty() && now.pending() == Move.ASK_TO_SUBMIT) {
-            return Reply.of(Move.ANSWER, "That's your call. Submit it when you're ready.");
-        }
         if (answer.isEmpty() && aboutOwnWork) {
             return checkIn();
         }
-        return answer.orElseGet(() -> Reply.of(
-                Move.ASK_ASSUMPTION,
-                transcript.vary(
-                        "See what the problem says. If it doesn't say, what would you assume?",
-                        "If the statement doesn't settle that, tell me what you'd assume.")));
+        return answer.orElseGet(this::unsure);
     }
 
     private Reply statement() {
-        if (message.isTentative() && (message.isShort() || !isReviewing())) {
+        boolean mayRepair = now.progress().started() && !now.progress().solved() && !now.isReviewing();
+        if (mayRepair && reportsRepair(message, transcript)) {
+            return work.review();
+        }
+        if (mayRepair && message.has("fix")) {
+            return Reply.of(Move.OFFER_CHECK, "Good. Do you want me to look at it?");
+        }
+        if (message.isTentative() && (message.isShort() || !now.isReviewing())) {
             return Reply.SILENCE;
         }
 
@@ -280,9 +300,6 @@ final class BuiltInInterviewer {
         if (now.progress().solved()) {
             return transcript.has(Move.CLOSE) ? Reply.SILENCE : work.next();
         }
-        if (reportsRepair(message, transcript)) {
-            return work.review();
-        }
         if (now.isPlanning() && (isPlan(message, transcript) || message.text().isBlank())) {
             return plan.next();
         }
@@ -291,6 +308,16 @@ final class BuiltInInterviewer {
                 && facts.askedFor(message).isEmpty()) {
             return Reply.of(Move.ACKNOWLEDGE, "Okay. Check that against the statement as you go.");
         }
-        return message.claim().time().isEmpty() ? Reply.SILENCE : plan.doubt().orElse(Reply.of(Move.ANSWER, "Okay."));
+        if (!message.claim().time().isEmpty()) {
+            return plan.doubt().orElse(Reply.of(Move.ANSWER, "Okay."));
+        }
+        // Until they write, a whole sentence is meant for the interviewer. After that, it's a running commentary.
+        boolean expectsReply = !now.progress().started()
+                && message.isSentence()
+                && facts.askedFor(message).isEmpty()
+                && !transcript.latest().topic().equals(GO_ON);
+        return expectsReply
+                ? Reply.about(Move.ANSWER, GO_ON, "Okay, thanks. Keep talking me through it.")
+                : Reply.SILENCE;
     }
 }

@@ -17,6 +17,7 @@ public record CandidateMessage(String text, DialogueAct act, boolean describesPl
     private static final int WORDS_AFTER_QUESTION_MAX = 25;
 
     private static final int FILLER_WORDS_MAX = 5;
+    private static final int SENTENCE_WORDS_MIN = 8;
     private static final int TERSE_WORDS_MAX = 10;
     private static final int SHORT_WORDS_MAX = 20;
     private static final int LONG_WORDS_MIN = 55;
@@ -84,7 +85,9 @@ public record CandidateMessage(String text, DialogueAct act, boolean describesPl
         for (String sentence : sentences.reversed()) {
             // "Right?" is a question at the end of a turn, and a filler within one.
             boolean isTag = wordsAfter == 0 && sentence.endsWith("right?");
-            if (!isQuestion(sentence) && !isTag) {
+            // Whoever goes on after a period wasn't asking, even if the sentence began like a question.
+            boolean wasStated = wordsAfter > 0 && sentence.endsWith(".");
+            if ((wasStated || !isQuestion(sentence)) && !isTag) {
                 wordsAfter += Wordings.countWords(sentence);
             } else if (wordsAfter <= WORDS_AFTER_QUESTION_MAX) {
                 questions.addFirst(sentence);
@@ -139,6 +142,11 @@ public record CandidateMessage(String text, DialogueAct act, boolean describesPl
     /// Whether it has room for little more than a complexity and a question.
     boolean isTerse() {
         return Wordings.countWords(text) <= TERSE_WORDS_MAX;
+    }
+
+    /// Whether it's more than a few words in passing.
+    boolean isSentence() {
+        return Wordings.countWords(text) >= SENTENCE_WORDS_MIN;
     }
 
     boolean isShort() {

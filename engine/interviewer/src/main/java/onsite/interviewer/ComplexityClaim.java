@@ -1,5 +1,7 @@
 package onsite.interviewer;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.MatchResult;
@@ -64,13 +66,12 @@ public record ComplexityClaim(String time, String space, String perOperation) {
     /// Of several, the last one counts, because people go from the brute force to their plan.
     public static ComplexityClaim in(String message) {
         String typed = message.replace("`", "");
-        // Only ASCII, so that every character keeps its index.
-        String text =
-                UPPERCASE.matcher(typed).replaceAll(letter -> letter.group().toLowerCase(Locale.ROOT));
+        String text = lowerCase(typed);
         String time = "";
         String space = "";
         String perOperation = "";
         boolean timeIsLabeled = false;
+        boolean lastWasSpace = false;
         int previousEnd = 0;
         Matcher mention = MENTION.matcher(text);
         while (mention.find()) {
@@ -93,7 +94,10 @@ public record ComplexityClaim(String time, String space, String perOperation) {
             boolean followsSort = time.toLowerCase(Locale.ROOT).contains("log")
                     && expression.equalsIgnoreCase("n")
                     && NEXT_PASS.matcher(gap).find();
-            if (label.equals("space") || label.equals("memory")) {
+            // In "O(n) time. The space is O(k), so O(1)", the last one is still about the space.
+            boolean staysOnSpace = lastWasSpace && label.isEmpty() && !time.isEmpty() && !gap.contains(". ");
+            lastWasSpace = label.equals("space") || label.equals("memory") || staysOnSpace;
+            if (lastWasSpace) {
                 space = expression;
             } else if (STEP_AFTER.matcher(after).find()
                     || STEP_BEFORE.matcher(before).find()) {
@@ -115,6 +119,25 @@ public record ComplexityClaim(String time, String space, String perOperation) {
                 .filter(HYPOTHETICAL.asPredicate().negate())
                 .collect(Collectors.joining(" ")));
         return firm.isEmpty() ? in(message) : firm;
+    }
+
+    /// Every bound that a text mentions and doesn't reject, whatever it's about.
+    static List<String> bounds(String message) {
+        String typed = message.replace("`", "");
+        String text = lowerCase(typed);
+        List<String> bounds = new ArrayList<>();
+        Matcher mention = MENTION.matcher(text);
+        while (mention.find()) {
+            if (!REJECTED.matcher(text.substring(0, mention.start())).find()) {
+                bounds.add(expression(mention, typed));
+            }
+        }
+        return bounds;
+    }
+
+    /// Only ASCII, so that every character keeps its index.
+    private static String lowerCase(String text) {
+        return UPPERCASE.matcher(text).replaceAll(letter -> letter.group().toLowerCase(Locale.ROOT));
     }
 
     private static String lastLabel(String text) {

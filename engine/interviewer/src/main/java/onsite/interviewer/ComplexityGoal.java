@@ -189,6 +189,15 @@ public record ComplexityGoal(
         return time.read(stated.growth()).compareTo(time.total());
     }
 
+    /// Whether a time that's too good to be true may be the rules' mistake, because the message has the right one, too.
+    boolean mayBeMisheard(StatedCost stated, CandidateMessage message) {
+        return compare(stated) < 0
+                && ComplexityClaim.bounds(message.text()).stream()
+                        .filter(bound -> !bound.equals(message.claim().space()))
+                        .flatMap(bound -> readTime(new ComplexityClaim(bound, "", "")).stream())
+                        .anyMatch(this::isExpected);
+    }
+
     /// For a model.
     public String describe() {
         return time.bound().map(ComplexityGoal::describe).orElseGet(this::describeMeasured);

@@ -32,6 +32,14 @@ public record Costs(String time, String space, String timeAsSaid, String spaceAs
         return new Costs(ofTime.time, ofSpace.space, ofTime.timeAsSaid, ofSpace.spaceAsSaid);
     }
 
+    public Costs onlyTime() {
+        return new Costs(time, "", timeAsSaid, "");
+    }
+
+    public Costs onlySpace() {
+        return new Costs("", space, "", spaceAsSaid);
+    }
+
     public Optional<StatedCost> statedTime() {
         return StatedCost.of(time, timeAsSaid);
     }

@@ -22,7 +22,10 @@ public record FactAnswers(Brief brief, Function<String, Optional<Found>> finder,
     private List<Found> find(CandidateMessage message) {
         return message.inquiries().stream()
                 .limit(2 * FACTS_MAX)
-                .flatMap(each -> finder.apply(each).filter(found -> found.sure() || sharesWord(each, found)).stream())
+                .flatMap(each -> finder
+                        .apply(each)
+                        .filter(found -> found.sure() || (!quotes.test(found.number()) && sharesWord(each, found)))
+                        .stream())
                 .toList();
     }
 
@@ -59,9 +62,20 @@ public record FactAnswers(Brief brief, Function<String, Optional<Found>> finder,
         return Optional.of(reply.withFacts(sure));
     }
 
+    /// Keeps the answer back, because it may have nothing to do with the question.
     private Reply guess(Found found) {
-        InterviewerNotes.Question fact = Objects.requireNonNull(brief.facts().get(found.number()));
-        return Reply.about(Move.ANSWER, new Topic.Guess(fact.question()), guess(fact.question(), fact.answer()));
+        String question =
+                Objects.requireNonNull(brief.facts().get(found.number())).question();
+        return Reply.about(Move.ANSWER, new Topic.Guess(question), "Do you mean, “" + question + "”");
+    }
+
+    /// The answer that a line offered; empty if it made no guess.
+    Optional<Reply> confirmGuess(Line offer) {
+        return brief.facts().entrySet().stream()
+                .filter(fact ->
+                        offer.topic().equals(new Topic.Guess(fact.getValue().question())))
+                .findFirst()
+                .map(fact -> Reply.of(Move.ANSWER, "").withFacts(List.of(fact.getKey())));
     }
 
     /// A guess that isn't a full sentence names its question, so that it can't mislead.

@@ -16,6 +16,7 @@ record ModelInterviewer(Situation now) {
     private static final String COMPLEXITY = "final-complexity";
     private static final String FOLLOW_UP = "follow-up";
     private static final String GO_AHEAD = "go-ahead";
+    private static final String SUBMIT = "submit";
     private static final String CLOSE = "close";
 
     /// @param facts the numbers of those that the model may pick
@@ -28,12 +29,13 @@ record ModelInterviewer(Situation now) {
             }
         });
         return new TurnRequest(
-                now.brief().statement(),
-                prepared,
-                topics(),
-                notes(),
-                now.draft().text().get(),
-                now.transcript().exchanges(message));
+                        now.brief().statement(),
+                        prepared,
+                        topics(),
+                        notes(),
+                        now.draft().text().get(),
+                        now.transcript().exchanges(message))
+                .listeningFor(ModelObservations.listenFor(now.brief()));
     }
 
     private SequencedMap<String, String> topics() {
@@ -51,7 +53,9 @@ record ModelInterviewer(Situation now) {
                                 + rubric.criterion(id).orElseThrow().probe()));
         topics.put(GO_AHEAD, agenda.goAhead());
         if (now.brief().complexity().isPresent()) {
-            topics.put(COMPLEXITY, "Once it works: What's the time and space complexity of the code?");
+            topics.put(
+                    COMPLEXITY,
+                    "Once it works, unless they've said it: What's the time and space complexity of the code?");
         }
         if (now.progress().isLastStage()) {
             agenda.after()
@@ -64,7 +68,7 @@ record ModelInterviewer(Situation now) {
             topics.put(FOLLOW_UP, "One or two of the follow-ups, in words only.");
             topics.put(CLOSE, "After those: " + now.onward());
         } else {
-            topics.put("submit", "Once it works: " + agenda.askToSubmit());
+            topics.put(SUBMIT, "Once it works: " + new WorkDiscussion(now).askToSubmit());
         }
         return topics;
     }
@@ -85,6 +89,7 @@ record ModelInterviewer(Situation now) {
                             .collect(Collectors.joining("\n")));
         }
         notes.put("judge", finding() + (now.progress().solved() ? " A submission was accepted." : ""));
+        notes.put("noted", now.progress().observed().summary());
         notes.put("clock", SmallTalk.timeLeft(now.left()));
         notes.values().removeIf(String::isBlank);
         return notes;
@@ -148,6 +153,7 @@ record ModelInterviewer(Situation now) {
             case GO_AHEAD -> Move.GO_AHEAD;
             case COMPLEXITY -> Move.ASK_FINAL_COMPLEXITY;
             case FOLLOW_UP -> Move.FOLLOW_UP;
+            case SUBMIT -> Move.ASK_TO_SUBMIT;
             case CLOSE -> Move.CLOSE;
             default -> Move.SPEAK;
         };

@@ -2,10 +2,18 @@ package onsite.interviewer;
 
 /// Something that the interviewer noted in a message, for the score or for later turns.
 public sealed interface Observation {
-    /// They described how they'd solve the exercise.
-    record Plan() implements Observation {}
+    /// They described how they'd solve the exercise. The quote is the description.
+    record Plan(Evidence evidence) implements Observation {}
 
-    record Complexity(Costs costs) implements Observation {}
+    /// @param costs either a time or a space
+    record Complexity(Costs costs, Evidence evidence) implements Observation {}
+
+    /// They followed their solution through one input.
+    ///
+    /// @param input as the examples write it, or one value on each line, or such as `example 1`; empty if it's
+    unclear
+    /// @param expected the result that they arrived at; may be empty
+    record DryRun(String input, String expected, Evidence evidence) implements Observation {}
 
     /// @param calculation as formulas; empty to clear the estimate
     record Estimate(String id, String calculation) implements Observation {}

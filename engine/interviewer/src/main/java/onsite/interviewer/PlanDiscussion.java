@@ -18,9 +18,12 @@ record PlanDiscussion(Situation now, CandidateMessage message) {
         if (question.isPresent()) {
             return question.get().after(opening());
         }
-        if (isSlow()) {
+        if (comparison().filter(it -> it > 0).isPresent()) {
             return Reply.of(Move.GO_AHEAD, agenda.goAhead())
                     .after("Let's start with that, and come back to the speed.");
+        }
+        if (comparison().filter(it -> it == 0).isPresent()) {
+            return Reply.of(Move.GO_AHEAD, agenda.goAhead()).after("That would be fast enough.");
         }
         // The answer to the probe may have been a counterexample, which the rules can't read.
         String doubts = transcript.has(Move.PROBE) ? " Or, if you have doubts, tell me what you'd change." : "";
@@ -35,12 +38,9 @@ record PlanDiscussion(Situation now, CandidateMessage message) {
         };
     }
 
-    private boolean isSlow() {
-        return now.brief()
-                        .complexity()
-                        .flatMap(goal -> now.progress().time().map(goal::compare))
-                        .orElse(0)
-                > 0;
+    /// The stated time against the expected one, as in [ComplexityGoal#compare].
+    private Optional<Integer> comparison() {
+        return now.brief().complexity().flatMap(goal -> now.progress().time().map(goal::compare));
     }
 
     private Optional<Reply> complexity() {
@@ -83,7 +83,9 @@ record PlanDiscussion(Situation now, CandidateMessage message) {
                         topic,
                         "Are you sure that's " + stated.quoted() + "? Count the steps again." + goal.aboutN())
                 : Reply.about(Move.ASK_FOR_BETTER, topic, "Can you do better than " + slow + "?");
-        return goal.compare(stated) == 0 || now.transcript().has(doubt.move(), doubt.topic())
+        return goal.compare(stated) == 0
+                        || goal.mayBeMisheard(stated, message)
+                        || now.transcript().has(doubt.move(), doubt.topic())
                 ? Optional.empty()
                 : Optional.of(doubt);
     }

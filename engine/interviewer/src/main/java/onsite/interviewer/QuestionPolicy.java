@@ -1,6 +1,7 @@
 package onsite.interviewer;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -202,6 +203,9 @@ public final class QuestionPolicy implements InterviewPolicy {
 
     @Override
     public Optional<Reply> adopt(Turn turn) {
+        if (turn.movesOn()) {
+            return Optional.empty();
+        }
         Optional<Turn.Speech> speech = QuestionProber.speech(turn);
         if (isRemark()) {
             return speech.map(own -> Reply.of(Move.ANSWER, own.words()));
@@ -217,6 +221,9 @@ public final class QuestionPolicy implements InterviewPolicy {
     /// A candidate who draws a blank gets no offer of a hint.
     @Override
     public Optional<Reply> beforeSmallTalk(Turn turn) {
+        if (turn.movesOn()) {
+            return Optional.of(close());
+        }
         return message.act() == DialogueAct.STUCK ? Optional.of(byRule(turn)) : Optional.empty();
     }
 
@@ -248,12 +255,15 @@ public final class QuestionPolicy implements InterviewPolicy {
                                         ? "It doesn't have to be big or recent. What's the closest you've come to that?"
                                         : NO_HINTS,
                                 "That's okay. Take a minute, or we can skip this one.");
-            case QUESTION ->
-                personal
-                        ? "That's up to you. I'll ask if I need more."
-                        : "Tell me what you'd assume, and go from there.";
+            case QUESTION -> personal ? replyToQuestion() : "Tell me what you'd assume, and go from there.";
             default -> "";
         };
+    }
+
+    private String replyToQuestion() {
+        return AnswerMessage.asksForPreference(said.text())
+                ? "That's up to you. I'll ask if I need more."
+                : "I'm not sure what you're asking. I can repeat my question, say what I mean, or move on.";
     }
 
     private String rephrase() {
@@ -273,7 +283,7 @@ public final class QuestionPolicy implements InterviewPolicy {
         if (now.withFriend()) {
             return new TurnResult(new Hearing(said.text(), false, Intent.ANSWER, List.of()), reply, failure);
         }
-        if (isRemark()) {
+        if (isRemark() && !turn.movesOn()) {
             // People often give a technical answer as a question: "Is it because of the lock?"
             boolean answers = message.answers()
                     || (message.act() == DialogueAct.QUESTION && !now.question().isPersonal());
@@ -281,10 +291,14 @@ public final class QuestionPolicy implements InterviewPolicy {
                     new Hearing(said.text(), false, intent(graded && answers), List.of()), reply, failure);
         }
         boolean isAnswer = unfinished.map(line -> !line.aside()).orElse(graded && message.answers());
-        List<Observation> covered = turn.covered().stream()
-                .<Observation>map(Observation.Covered::new)
-                .toList();
-        return new TurnResult(new Hearing(joined(), unfinished.isPresent(), intent(isAnswer), covered), reply, failure);
+        List<Observation> observations = new ArrayList<>();
+        turn.covered().forEach(topic -> observations.add(new Observation.Covered(topic)));
+        boolean movesOn = turn.movesOn() || message.act() == DialogueAct.GIVE_UP;
+        if (movesOn && reply.move() == Move.CLOSE && now.hasAnother()) {
+            observations.add(new Observation.MoveOn());
+        }
+        return new TurnResult(
+                new Hearing(joined(), unfinished.isPresent(), intent(isAnswer), observations), reply, failure);
     }
 
     private static Intent intent(boolean isAnswer) {

@@ -9,9 +9,9 @@ import onsite.coach.mock.StatedCost;
 /// Everything that the interviewer's next line about a piece of work depends on, except for the candidate's message.
 ///
 /// @param left on the round's clock; negative in overtime
-/// @param onward the sentence that leads on from this exercise
+/// @param hasAnother whether the round has another question after this exercise
 public record Situation(
-        Brief brief, Transcript transcript, Progress progress, Duration left, String onward, Draft draft) {
+        Brief brief, Transcript transcript, Progress progress, Duration left, boolean hasAnother, Draft draft) {
     /// How far the candidate has come in the current stage.
     ///
     /// @param explained whether one of their messages counts as the approach
@@ -26,7 +26,20 @@ public record Situation(
             boolean started,
             boolean isLastStage,
             boolean solved,
-            boolean hasHintsLeft) {
+            boolean hasHintsLeft,
+            Observations observed) {
+        /// Without anything noted.
+        public Progress(
+                boolean explained,
+                boolean planned,
+                Costs stated,
+                boolean started,
+                boolean isLastStage,
+                boolean solved,
+                boolean hasHintsLeft) {
+            this(explained, planned, stated, started, isLastStage, solved, hasHintsLeft, Observations.NONE);
+        }
+
         Optional<StatedCost> time() {
             return stated.statedTime();
         }
@@ -38,7 +51,14 @@ public record Situation(
         /// Includes what a new message says.
         Progress with(boolean plan, Costs claimed) {
             return new Progress(
-                    explained, planned || plan, stated.updatedBy(claimed), started, isLastStage, solved, hasHintsLeft);
+                    explained,
+                    planned || plan,
+                    stated.updatedBy(claimed),
+                    started,
+                    isLastStage,
+                    solved,
+                    hasHintsLeft,
+                    observed);
         }
     }
 
@@ -60,7 +80,7 @@ public record Situation(
         Supplier<WorkCheck> check = mayWait ? draft.checked() : draft.known();
         var result = new AtomicReference<WorkCheck>();
         Supplier<WorkCheck> once = () -> result.updateAndGet(found -> found == null ? check.get() : found);
-        return new Situation(brief, transcript, heard, left, onward, new Draft(draft.text(), once, once));
+        return new Situation(brief, transcript, heard, left, hasAnother, new Draft(draft.text(), once, once));
     }
 
     WorkCheck work() {
@@ -73,5 +93,15 @@ public record Situation(
 
     Move pending() {
         return transcript.pending().move();
+    }
+
+    /// The sentence that leads on from this exercise.
+    String onward() {
+        return Narrator.onward(hasAnother);
+    }
+
+    /// Whether the interviewer is waiting for an answer about finished work.
+    boolean isReviewing() {
+        return pending() == Move.REVIEW || pending() == Move.FOLLOW_UP || pending() == Move.ASK_FINAL_COMPLEXITY;
     }
 }

@@ -49,18 +49,85 @@ record WorkDiscussion(Situation now) {
                 && brief.agenda().after().isEmpty()) {
             return Reply.of(Move.REVIEW, "Tell me how it works.");
         }
-        if (brief.complexity().isPresent() && !transcript.has(Move.ASK_FINAL_COMPLEXITY)) {
-            String aboutN = brief.complexity().get().aboutN();
-            return Reply.of(
-                    Move.ASK_FINAL_COMPLEXITY,
-                    "Now that it's written, what's the time and space complexity?" + transcript.once(aboutN));
+        Optional<Reply> complexity = brief.complexity()
+                .filter(_ -> !transcript.has(Move.ASK_FINAL_COMPLEXITY) && !transcript.has(Move.FOLLOW_UP))
+                .flatMap(this::askForComplexity);
+        if (complexity.isPresent()) {
+            return complexity.get();
         }
         List<String> criteria = now.progress().isLastStage() ? brief.agenda().after() : List.of();
         return brief.agenda()
                 .nextProbe(Move.REVIEW, criteria, transcript)
-                .orElseGet(() -> now.progress().solved()
-                        ? followUp()
-                        : Reply.of(Move.ASK_TO_SUBMIT, brief.agenda().askToSubmit()));
+                .orElseGet(() -> now.progress().solved() ? followUp() : Reply.of(Move.ASK_TO_SUBMIT, askToSubmit()));
+    }
+
+    String askToSubmit() {
+        return now.progress().observed().hasDryRun()
+                ? "You've tested it, so submit it when you're ready."
+                : now.brief().agenda().askToSubmit();
+    }
+
+    /// Only asks for what the candidate hasn't said, or what may have been about an earlier idea.
+    private Optional<Reply> askForComplexity(ComplexityGoal goal) {
+        Costs stated = now.progress().stated();
+        String aboutN = now.transcript().once(goal.aboutN());
+        if (now.progress().time().isEmpty()) {
+            String wanted = stated.space().isEmpty() ? "time and space" : "time";
+            return Optional.of(Reply.of(
+                    Move.ASK_FINAL_COMPLEXITY,
+                    "Now that it's written, what's the " + wanted + " complexity?" + aboutN));
+        }
+        StatedCost time = now.progress().time().get();
+        if (goal.compare(time) != 0 || isRefuted(goal, time)) {
+            return Optional.of(Reply.of(
+                    Move.ASK_FINAL_COMPLEXITY,
+                    "Earlier you said " + time.quoted()
+                            + ". What's the time and space complexity of the code you wrote?" + aboutN));
+        }
+        if (stated.space().isEmpty()) {
+            return Optional.of(Reply.about(
+                    Move.ASK_FINAL_COMPLEXITY,
+                    Topic.Complexity.of(Topic.Doubt.SPACE),
+                    "You said " + time.quoted() + " time. What's the space complexity?"));
+        }
+        return attempt().flatMap(this::doubtSpace);
+    }
+
+    private Optional<Attempt> attempt() {
+        return now.work() instanceof WorkCheck.Passes passes ? passes.attempt() : Optional.empty();
+    }
+
+    private boolean isRefuted(ComplexityGoal goal, StatedCost stated) {
+        return attempt()
+                .filter(code -> code.measured().isPresent() || code.isSlow())
+                .map(code -> !goal.time().isRight(stated, code))
+                .orElse(goal.compare(stated) < 0);
+    }
+
+    /// Skips the open question or step. [Move#CLOSE] leaves the exercise.
+    Reply moveOn(CandidateMessage message) {
+        if (now.progress().solved()) {
+            Reply next = now.pending() == Move.CLOSE ? leave() : next();
+            return (next.move() == Move.CLOSE ? leave() : next).after("Sure.");
+        }
+        if (!message.has("other-exercise") && now.pending() != Move.ASK_TO_SUBMIT) {
+            if (now.isReviewing()) {
+                return next().after("Sure.");
+            }
+            if (now.isPlanning()) {
+                return Reply.of(Move.GO_AHEAD, now.brief().agenda().goAhead()).after("Sure.");
+            }
+            if (now.progress().started()) {
+                return Reply.of(Move.ASK_TO_SUBMIT, "Sure. Only submitted work counts, so submit what you have.");
+            }
+        }
+        return now.hasAnother()
+                ? leave().after("Sure. You can come back to this one.")
+                : Reply.of(Move.ANSWER, "This is my last question. Submit what you have, or end the round.");
+    }
+
+    private Reply leave() {
+        return Reply.of(Move.CLOSE, now.hasAnother() ? "Let's go to my next question." : now.onward());
     }
 
     private Reply followUp() {
@@ -84,12 +151,19 @@ record WorkDiscussion(Situation now) {
                 && !now.transcript().has(missing)) {
             return Reply.about(Move.ASK_FINAL_COMPLEXITY, missing, "And the complexity?");
         }
-        Optional<Attempt> attempt = now.work() instanceof WorkCheck.Passes passes ? passes.attempt() : Optional.empty();
+        return doubt(message).orElseGet(() -> next().after("Okay."));
+    }
+
+    /// Like [#checkComplexity], but leaves the open question standing.
+    Reply acknowledgeComplexity(CandidateMessage message) {
+        return Reply.of(Move.ANSWER, doubt(message).map(Reply::words).orElse("Okay."));
+    }
+
+    private Optional<Reply> doubt(CandidateMessage message) {
         return now.brief()
                 .complexity()
-                .flatMap(goal -> doubtTime(goal, message, attempt).filter(this::isNew))
-                .or(() -> attempt.flatMap(this::doubtSpace).filter(this::isNew))
-                .orElseGet(() -> next().after("Okay."));
+                .flatMap(goal -> doubtTime(goal, message).filter(this::isNew))
+                .or(() -> attempt().flatMap(this::doubtSpace).filter(this::isNew));
     }
 
     /// A doubt about the plan doesn't stand in for one about the code.
@@ -99,17 +173,17 @@ record WorkDiscussion(Situation now) {
                 : !now.transcript().has(reply.move(), reply.topic());
     }
 
-    private Optional<Reply> doubtTime(ComplexityGoal goal, CandidateMessage message, Optional<Attempt> attempt) {
+    private Optional<Reply> doubtTime(ComplexityGoal goal, CandidateMessage message) {
         if (now.progress().time().isEmpty()) {
             return message.act() == DialogueAct.NO
                     ? Optional.empty()
                     : Optional.of(goal.askToRestate(Move.ASK_FINAL_COMPLEXITY));
         }
         StatedCost stated = now.progress().time().get();
-        boolean refuted = attempt.filter(code -> code.measured().isPresent() || code.isSlow())
-                .map(code -> !goal.time().isRight(stated, code))
-                .orElse(goal.compare(stated) < 0);
-        if (refuted) {
+        if (goal.mayBeMisheard(stated, message)) {
+            return Optional.empty();
+        }
+        if (isRefuted(goal, stated)) {
             String words = "Are you sure it's " + stated.quoted()
                     + "? If the input doubles, how much more work does your code do?";
             var topic = new Topic.Complexity(Topic.Doubt.TIME, stated.quoted());

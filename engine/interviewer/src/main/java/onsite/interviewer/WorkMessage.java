@@ -1,13 +1,38 @@
 package onsite.interviewer;
 
+import java.util.ArrayList;
 /// A message about a piece of work, with what it claims.
 ///
 /// @param claimed the complexity of the whole solution, as far as it states one
 /// @param plan whether it describes one
-public record WorkMessage(CandidateMessage wording, Costs claimed, boolean plan) {
+/// @param source of what the rules read in it
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import onsite.exercise.text.HumanFormat;
+
+public record WorkMessage(CandidateMessage wording, Costs claimed, boolean plan, Evidence.Source source) {
     static final WorkMessage NONE = new WorkMessage(CandidateMessage.of(""), Costs.NONE, false);
 
     private static final int PLAN_CHARACTERS_MIN = 150;
+
+    private static final int QUOTE_CHARACTERS_MAX = 300;
+
+    private WorkMessage(CandidateMessage wording, Costs claimed, boolean plan) {
+        this(wording, claimed, plan, Evidence.Source.PROPOSED);
+    }
+
+    /// From a form, whose fields say what the candidate means.
+    public static WorkMessage entered(CandidateMessage wording, Costs claimed, boolean plan) {
+        return new WorkMessage(wording, claimed, plan, Evidence.Source.CONFIRMED);
+    }
+
+    /// The same message from an app, whose candidate confirms it later, with the transcript.
+    public WorkMessage relayed() {
+        return new WorkMessage(wording, claimed, plan, Evidence.Source.NOTED);
+    }
 
     public static WorkMessage of(CandidateMessage wording, Situation now) {
         // A follow-up is another problem, with another complexity.
@@ -42,7 +67,55 @@ public record WorkMessage(CandidateMessage wording, Costs claimed, boolean plan)
         ComplexityClaim claim = now.pending() == Move.ASK_FINAL_COMPLEXITY
                 ? ComplexityClaim.aboutCode(message.text())
                 : message.claim();
-        return now.brief().complexity().map(goal -> Costs.of(claim, goal)).orElse(Costs.NONE);
+        ComplexityClaim meant = isAboutSpace(message, now) ? new ComplexityClaim("", claim.time(), "") : claim;
+        return now.brief().complexity().map(goal -> Costs.of(meant, goal)).orElse(Costs.NONE);
+    }
+
+    /// A bare bound answers the question that was asked.
+    private static boolean isAboutSpace(CandidateMessage message, Situation now) {
+        return now.transcript().pending().topic() instanceof Topic.Complexity asked
+                && asked.doubt() == Topic.Doubt.SPACE
+                && message.claim().space().isEmpty()
+                && !message.text().toLowerCase(Locale.ROOT).contains("time");
+    }
+
+    /// What the rules read in it.
+    ///
+    /// @param isPlan whether it counts as a plan
+    List<Observation> observations(boolean isPlan, Situation now) {
+        List<Observation> found = new ArrayList<>();
+        if (isPlan) {
+            found.add(new Observation.Plan(evidence(wording.text())));
+        }
+        Stream.of(claimed.onlyTime(), claimed.onlySpace())
+                .filter(costs -> !costs.equals(Costs.NONE))
+                .forEach(costs -> found.add(new Observation.Complexity(costs, evidence(aboutCosts()))));
+        dryRun(now).ifPresent(found::add);
+        return found;
+    }
+
+    /// Before there's code, people go through an example to understand the problem.
+    Optional<Observation.DryRun> dryRun(Situation now) {
+        boolean mayTest = now.brief().complexity().isPresent()
+                && now.progress().started()
+                && !now.progress().solved()
+                && now.pending() != Move.CHALLENGE
+                && source != Evidence.Source.CONFIRMED;
+        return mayTest
+                ? DryRunReader.read(wording, now.pending() == Move.ASK_TO_SUBMIT, evidence(wording.text()))
+                : Optional.empty();
+    }
+
+    private String aboutCosts() {
+        return source == Evidence.Source.CONFIRMED
+                ? ""
+                : Wordings.sentences(wording.text()).stream()
+                        .filter(each -> !ComplexityClaim.bounds(each).isEmpty())
+                        .collect(Collectors.joining(" "));
+    }
+
+    private Evidence evidence(String quote) {
+        return new Evidence(source, HumanFormat.truncate(quote, QUOTE_CHARACTERS_MAX));
     }
 
     boolean claims() {

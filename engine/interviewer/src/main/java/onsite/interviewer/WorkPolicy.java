@@ -4,6 +4,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import onsite.rubrics.Turn;
 import onsite.rubrics.TurnRequest;
 
@@ -11,6 +14,10 @@ import onsite.rubrics.TurnRequest;
 public final class WorkPolicy implements InterviewPolicy {
     private static final Duration QUIET_MAX = Duration.ofMinutes(4);
 
+    /// After these, the candidate is on their own for a while, so it's a good moment to check the proposals.
+    private static final Set<Move> PAUSES = Set.of(Move.GO_AHEAD, Move.ASK_TO_SUBMIT, Move.CLOSE);
+
+    private final Situation before;
     private final WorkMessage heard;
     private final FactAnswers facts;
     private final Situation now;
@@ -24,6 +31,7 @@ public final class WorkPolicy implements InterviewPolicy {
             boolean mayWait,
             Duration quiet,
             boolean withFriend) {
+        this.before = before;
         this.heard = heard;
         this.facts = facts;
         this.now = before.during(before.progress().with(heard.plan(), heard.claimed()), mayWait);
@@ -66,7 +74,33 @@ public final class WorkPolicy implements InterviewPolicy {
 
     @Override
     public Optional<Reply> beforeModel() {
-        return withFriend ? Optional.of(Reply.SILENCE.withFacts(facts.askedFor(message()))) : Optional.empty();
+        if (withFriend) {
+            return Optional.of(Reply.SILENCE.withFacts(facts.askedFor(message())));
+        }
+        if (confirms()) {
+            return Optional.of(Reply.of(Move.ANSWER, "Thanks."));
+        }
+        if (message().act() == DialogueAct.NO && isCheckingProposals()) {
+            return Optional.of(Reply.of(Move.ANSWER, "Sorry. Tell me again, or change it under “What I heard.”"));
+        }
+        return message().act() == DialogueAct.YES
+                ? facts.confirmGuess(transcript().latest())
+                : Optional.empty();
+    }
+
+    private boolean isCheckingProposals() {
+        return Observations.isSaidBack(transcript().latest())
+                && now.progress().observed().hasProposals();
+    }
+
+    private boolean confirms() {
+        boolean agrees = message().act() == DialogueAct.YES
+                || (message().isTerse() && message().has("consent"));
+        return !withFriend
+                && agrees
+                && message().claim().isEmpty()
+                && !message().text().contains("?")
+                && isCheckingProposals();
     }
 
     @Override
@@ -83,12 +117,31 @@ public final class WorkPolicy implements InterviewPolicy {
 
     @Override
     public Optional<Reply> adopt(Turn turn) {
-        return new ModelInterviewer(now).reply(turn, message());
+        return turn.movesOn() ? Optional.empty() : new ModelInterviewer(now).reply(turn, message());
     }
 
     @Override
     public Optional<Reply> beforeSmallTalk(Turn turn) {
-        return rules().follow(turn).or(rules()::passOver);
+        if (movesOn(turn)) {
+            return Optional.of(new WorkDiscussion(now).moveOn(message()).withFacts(turn.facts()));
+        }
+        return rules().follow(turn).or(rules()::passOver).or(this::closingQuestion);
+    }
+
+    private boolean movesOn(Turn turn) {
+        return turn.movesOn()
+                || (message().act() == DialogueAct.MOVE_ON && adopt(turn).isEmpty());
+    }
+
+    /// The rules can't tell a question about the solution from one about the job.
+    private Optional<Reply> closingQuestion() {
+        boolean asks = message().text().contains("?") && message().act() != DialogueAct.ASK_TIME_LEFT;
+        return isClosed() && asks
+                ? Optional.of(Reply.of(
+                        Move.ANSWER,
+                        "I can't answer that here. The debrief goes over the problem, and since I'm only a practice"
+                                + " interviewer, save questions about the team for the real one."))
+                : Optional.empty();
     }
 
     @Override
@@ -115,7 +168,19 @@ public final class WorkPolicy implements InterviewPolicy {
 
     @Override
     public Reply byRule(Turn turn) {
-        return rules().reply();
+        if (restatesComplexity()) {
+            return new WorkDiscussion(now).acknowledgeComplexity(message());
+        }
+        Reply reply = rules().reply();
+        if (heard.dryRun(before).isPresent() && (reply.move() == Move.LISTEN || now.pending() == Move.ASK_TO_SUBMIT)) {
+            return Reply.of(Move.ANSWER, "Thanks for walking me through it.").withFacts(reply.facts());
+        }
+        return reply;
+    }
+
+    /// A complexity from a form is about the code, even while a follow-up is open.
+    private boolean restatesComplexity() {
+        return heard.source() == Evidence.Source.CONFIRMED && !heard.plan() && now.pending() == Move.FOLLOW_UP;
     }
 
     private BuiltInInterviewer rules() {
@@ -124,38 +189,67 @@ public final class WorkPolicy implements InterviewPolicy {
 
     @Override
     public TurnResult conclude(Reply reply, Turn turn, String failure) {
-        // A model may hear a plan where the wording shows none.
+        List<Observation> noted = new ModelObservations(before, message().text()).of(turn);
+        // A model that takes no notes may still hear a plan where the wording shows none.
+        boolean takesNotes = !turn.heard().isEmpty() || (turn.examined() && heard.source() == Evidence.Source.PROPOSED);
         boolean plan = heard.plan()
-                || (adopt(turn).isPresent()
+                || (!takesNotes
+                        && adopt(turn).isPresent()
                         && message().explains()
                         && !now.progress().planned());
-        List<Observation> observations = new ArrayList<>();
-        if (plan) {
-            observations.add(new Observation.Plan());
+        Stream<Observation> proposed = heard.observations(plan, before).stream()
+                .filter(read -> noted.stream().noneMatch(note -> isAboutTheSame(note, read)));
+        List<Observation> observations = Stream.concat(noted.stream(), proposed)
+                .filter(each -> withFriend
+                        || heard.source() == Evidence.Source.CONFIRMED
+                        || now.progress().observed().isNews(each))
+                .collect(Collectors.toCollection(ArrayList::new));
+
+        Reply full = reply.withAnswer(now.brief().answers(reply.factNumbers()));
+        boolean isDryRun = observations.stream().anyMatch(Observation.DryRun.class::isInstance);
+        if (!withFriend
+                && (PAUSES.contains(reply.move()) || (isDryRun && reply.move().isAside()))) {
+            full = now.progress().observed().with(observations).sayBack(full, transcript());
         }
-        if (heard.claims()) {
-            observations.add(new Observation.Complexity(heard.claimed()));
+        if (confirms()) {
+            observations.add(new Observation.Confirmation());
         }
-        Intent intent = isApproach(plan, reply) ? Intent.APPROACH : intent();
-        return new TurnResult(
-                new Hearing(message().text(), false, intent, observations),
-                reply.withAnswer(now.brief().answers(reply.factNumbers())),
-                failure);
+        if (movesOn(turn) && reply.move() == Move.CLOSE && now.hasAnother()) {
+            observations.add(new Observation.MoveOn());
+        }
+        boolean isPlan = plan || noted.stream().anyMatch(Observation.Plan.class::isInstance);
+        Intent intent = isApproach(isPlan, reply) ? Intent.APPROACH : intent(turn);
+        return new TurnResult(new Hearing(message().text(), false, intent, observations), full, failure);
+    }
+
+    private static boolean isAboutTheSame(Observation one, Observation other) {
+        if (one instanceof Observation.Complexity first && other instanceof Observation.Complexity second) {
+            return first.costs().time().isEmpty() == second.costs().time().isEmpty();
+        }
+        return one.getClass().equals(other.getClass());
     }
 
     /// The first explanation counts even if it isn't worded like a plan, because only a reader can tell.
     private boolean isApproach(boolean plan, Reply reply) {
         boolean isFirst = !now.progress().explained()
-                && message().explains()
-                && reply.facts().isEmpty();
+                && (plan || (message().explains() && reply.facts().isEmpty()));
         // After a verdict, only a plan for better code is an approach.
         boolean improves =
                 heard.claims() && plan && (message().describesPlan() || now.pending() != Move.ASK_FINAL_COMPLEXITY);
         return isFirst || improves || (!now.progress().solved() && (heard.claims() || plan));
     }
 
-    private Intent intent() {
-        if (now.pending() == Move.FOLLOW_UP) {
+    private Intent intent(Turn turn) {
+        if (confirms()) {
+            return Intent.ASIDE;
+        }
+        if (movesOn(turn)
+                && now.isReviewing()
+                && now.progress().solved()
+                && message().isTerse()) {
+            return Intent.GIVING_UP;
+        }
+        if (now.pending() == Move.FOLLOW_UP && !restatesComplexity()) {
             return Intent.FOLLOW_UP;
         }
         if (message().explains() || now.pending() == Move.PROBE || now.pending() == Move.REVIEW) {
@@ -172,7 +266,11 @@ public final class WorkPolicy implements InterviewPolicy {
     @Override
     public Optional<Reply> interjection(Optional<Reply> clock) {
         if (now.pending() == Move.READ_WORK) {
-            return Optional.of(new WorkDiscussion(now).review()).filter(reply -> reply.move() != Move.READ_WORK);
+            return Optional.of(new WorkDiscussion(now).review())
+                    .filter(reply -> reply.move() != Move.READ_WORK)
+                    .map(reply -> PAUSES.contains(reply.move())
+                            ? now.progress().observed().sayBack(reply, transcript())
+                            : reply);
         }
         if (now.pending() == Move.CLOSE) {
             return Optional.empty();

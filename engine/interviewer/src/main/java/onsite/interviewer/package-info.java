@@ -8,6 +8,8 @@
 /// - [WorkPolicy] is for rounds in which the candidate builds something. [BuiltInInterviewer] has its rules, with
 ///   [PlanDiscussion] and [WorkDiscussion], and [ModelInterviewer] briefs its model. Requirements come only from the
 ///   [Brief]. [ComplexityGoal] reads a [ComplexityClaim] as a growth in the tests' n.
+/// - A plan, a complexity or a dry run becomes an [Observation] with its [Evidence]. [WorkMessage] and [DryRunReader]
+///   propose them by rule, [ModelObservations] checks a model's, and [Observations] has those so far.
 /// - [QuestionPolicy] is for questions that are answered in words, and [QuestionProber] follows up on them.
 /// - The policy for designs is in `onsite.systemdesign`.
 /// - [Narrator] has the words for what isn't a message, such as a verdict.

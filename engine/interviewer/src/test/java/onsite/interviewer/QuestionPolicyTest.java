@@ -108,4 +108,24 @@ class QuestionPolicyTest {
                 .isEqualTo(Reply.about(Move.PROBE, Topic.Criterion.of(""), "Who noticed?")
                         .by("tiny"));
     }
+
+    @Test
+    void aRequestForClarificationIsNoAnswerAndTheQuestionStands() {
+        type(STORY);
+        Line probe = lines.getLast();
+
+        TurnResult turn = type("You mean for the rounding or for the whole project?");
+
+        assertThat(turn.heard().intent()).isEqualTo(Intent.ASIDE);
+        assertThat(turn.reply().words()).startsWith("That's up to you.");
+        assertThat(new Transcript(lines).pending()).isEqualTo(probe);
+        assertThat(type("Which office is this for?").reply().words()).startsWith("I'm not sure what you're asking.");
+    }
+
+    @Test
+    void movingOnEndsTheQuestion() {
+        type(STORY);
+
+        assertThat(type("Should we move on?").reply().move()).isEqualTo(Move.CLOSE);
+    }
 }

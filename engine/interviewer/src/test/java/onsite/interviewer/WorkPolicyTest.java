@@ -37,14 +37,13 @@ class WorkPolicyTest {
                 Agenda.CODING);
         var progress = new Situation.Progress(
                 planned, planned, Costs.NONE, !(work instanceof WorkCheck.Untouched), true, false, true);
-        return new Situation(brief, new Transcript(lines), progress, left, "That's all.", Situation.Draft.of(work));
+        return new Situation(brief, new Transcript(lines), progress, left, false, Situation.Draft.of(work));
     }
 
     private FactAnswers facts() {
         return new FactAnswers(
                 now().brief(),
-                sentence ->
-                        sentence.contains("sorted") ? Optional.of(new FactAnswers.Found(0, true)) : Optional.empty(),
+                sentence -> Optional.of(new FactAnswers.Found(0, sentence.contains("sorted"))),
                 _ -> false);
     }
 
@@ -55,7 +54,7 @@ class WorkPolicyTest {
     private TurnResult say(String text, TurnLoop.Model model) {
         var policy = WorkPolicy.hearing(now(), facts(), WorkMessage.of(CandidateMessage.of(text), now()), false);
         TurnResult turn = new TurnLoop(policy, model).reply();
-        planned |= turn.heard().observations().contains(new Observation.Plan());
+        planned |= !turn.heard().all(Observation.Plan.class).isEmpty();
         lines.add(Line.candidate(text).asAside());
         remember(turn.reply());
         return turn;
@@ -280,5 +279,27 @@ class WorkPolicyTest {
         work = FAILS;
         say("I'm done.");
         assertThat(say(message).words()).isEqualTo("I still have the same question. Walk me through `[0]`.");
+    }
+
+    @Test
+    void aWeakMatchKeepsItsAnswerBackUntilTheCandidateAgrees() {
+        Reply guess = say("Is the order important?");
+
+        assertThat(Line.of(guess).words()).isEqualTo("Do you mean, “Is it sorted?”");
+        assertThat(say("Yes.").answer()).isEqualTo("The values come in any order.");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Where did you go to school?", "How do I reverse a list?", "Okay?"})
+    void aQuestionThatNoRuleKnowsGetsAnAdmissionAndOptions(String question) {
+        assertThat(say(question).words()).contains("I'm not sure what you're asking.", "hear your plan");
+    }
+
+    @Test
+    void aFixThatNobodyAskedForGetsAnOfferToLook() {
+        say("I'd keep the best so far.");
+        work = FAILS;
+
+        assertThat(say("Fixed the off-by-one in the loop.").move()).isEqualTo(Move.OFFER_CHECK);
     }
 }

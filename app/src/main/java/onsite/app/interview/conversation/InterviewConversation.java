@@ -33,6 +33,11 @@ public record InterviewConversation(RoundExerciseState item, List<ConversationLi
         return line.equals(latest()) && line.line().move() == Move.OFFER_HINT;
     }
 
+    /// Whether the interviewer has just asked if it understood a question, in this line.
+    public boolean offersGuess(ConversationLine line) {
+        return line.equals(latest()) && line.line().topic() instanceof Topic.Guess;
+    }
+
     /// Whether the interviewer let the candidate's last words pass without a reply.
     public boolean isListening() {
         return lines.getLast().mine();

@@ -16,6 +16,7 @@ import onsite.app.platform.rounds.MockEvent;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.store.CodeSnapshots;
+import onsite.exercise.ExerciseId;
 import onsite.interviewer.Brief;
 import onsite.interviewer.CandidateMessage;
 import onsite.interviewer.Costs;
@@ -60,7 +61,9 @@ public final class InterviewerTurn {
 
     /// For an exercise that has a script.
     public void replyTo(CandidateMessage message) {
-        replyTo(now -> WorkMessage.of(message, now));
+        // An app always sends this field, if only empty.
+        boolean relayed = request.context().formParam("turn") != null;
+        replyTo(now -> relayed ? WorkMessage.of(message, now).relayed() : WorkMessage.of(message, now));
     }
 
     /// For a message whose claims come in fields of their own.
@@ -165,20 +168,31 @@ public final class InterviewerTurn {
 
     private void store(TurnResult turn) {
         Hearing heard = turn.heard();
-        Optional<Costs> claimed = heard.all(Observation.Complexity.class).stream()
+        Costs claimed = heard.all(Observation.Complexity.class).stream()
                 .map(Observation.Complexity::costs)
-                .findFirst();
+                .reduce(Costs.NONE, Costs::updatedBy);
+        // A friend takes their own notes, and a question round has none.
+        boolean observes = !mock.isWithFriend(round) && !item.exercise().is(ExerciseId.QUESTION);
+        Optional<InterviewerReply> reply =
+                stored(turn).map(it -> observes ? it.observing(new ObservationRecorder(request).of(heard)) : it);
         if (heard.intent() == Intent.APPROACH) {
-            add(new MockEvent.Approach(item.index(), heard.text(), claimed.orElse(Costs.NONE), stored(turn)));
+            add(new MockEvent.Approach(item.index(), heard.text(), claimed, reply));
         } else {
-            add(MockEvent.Asked.typed(item.index(), heard.text(), heard.intent(), stored(turn)));
-            claimed.ifPresent(costs -> request.add(
-                    new MockEvent.Complexity(item.index(), item.stated().updatedBy(costs))));
+            add(MockEvent.Asked.typed(item.index(), heard.text(), heard.intent(), reply));
+            if (!observes && !claimed.equals(Costs.NONE)) {
+                request.add(new MockEvent.Complexity(item.index(), item.stated().updatedBy(claimed)));
+            }
         }
         if (heard.replacesUnfinished()) {
             request.add(new MockEvent.Withdrawn(item.index(), item.latestSeq()));
         }
+        if (!heard.all(Observation.Confirmation.class).isEmpty()) {
+            request.add(new MockEvent.Confirmed(item.index(), item.latestSeq()));
+        }
         follow(turn.reply());
+        if (!heard.all(Observation.MoveOn.class).isEmpty()) {
+            request.add(new MockEvent.Moved(item.index() + 1));
+        }
     }
 
     private void say(Reply reply) {

@@ -17,7 +17,6 @@ import onsite.coach.evidence.ExpectedTime;
 import onsite.coach.mock.CodingEvidence.Tested;
 import onsite.exercise.interview.RoundType;
 import onsite.interviewer.Brief;
-import onsite.interviewer.Costs;
 import onsite.interviewer.Intent;
 import onsite.interviewer.Line;
 import onsite.interviewer.Move;
@@ -131,7 +130,7 @@ final class RoundNarration {
                     .orElse(test.seq());
             Tested tested = tests.of(test, run);
             String id = "test-" + test.seq();
-            if (tested == Tested.EXAMPLE) {
+            if (tested == Tested.EXAMPLE && !item.hasMessage(test.seq())) {
                 say(SaidLine.scripted(test.seq(), id, Narrator.testIsExample()).asAside());
             } else if (tested == Tested.WRONG) {
                 say(SaidLine.plain(run, id, Line.of(Narrator.testIsWrong(test.expected())))
@@ -175,10 +174,13 @@ final class RoundNarration {
         var then = new Situation(
                 brief,
                 before,
-                new Situation.Progress(planned, planned, Costs.NONE, true, true, true, false),
+                new Situation.Progress(planned, planned, item.statedBefore(judged.seq()), true, true, true, false),
                 Duration.ofMinutes(item.plan().minutes()).minus(item.at(judged.seq())),
-                Narrator.onward(round.hasAnother(item)),
-                Situation.Draft.of(new WorkCheck.Unknown()));
+                round.hasAnother(item),
+                Situation.Draft.of(
+                        judged.isAccepted()
+                                ? work.describe(judged.submission(), judged.judgement())
+                                : new WorkCheck.Unknown()));
         Narrator.verdict(judged.judgement(), then).ifPresent(reply -> say(SaidLine.scripted(judged.seq(), id, reply)));
     }
 

@@ -5,19 +5,23 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import onsite.app.interview.mock.CandidateWork;
 import onsite.app.interview.mock.MockUserContext;
 import onsite.app.platform.answers.QuestionAnswers;
 import onsite.app.platform.roundformats.ClarifyingQuestions;
 import onsite.app.platform.rounds.RoundExerciseState;
+import onsite.app.platform.rounds.RoundObservations;
 import onsite.app.platform.rounds.RoundState;
 import onsite.career.story.Story;
 import onsite.exercise.interview.Question;
 import onsite.exercise.interview.RoundType;
 import onsite.exercise.text.HumanFormat;
 import onsite.interviewer.Brief;
+import onsite.interviewer.Evidence;
 import onsite.interviewer.FactAnswers;
-import onsite.interviewer.Narrator;
+import onsite.interviewer.Observation;
+import onsite.interviewer.Observations;
 import onsite.interviewer.QuestionPolicy;
 import onsite.interviewer.QuestionSituation;
 import onsite.interviewer.Situation;
@@ -43,13 +47,24 @@ public record Situations(MockUserContext mock, RoundState round, RoundExerciseSt
                 work.hasStarted(),
                 work.isLastStage(),
                 work.isSolved(),
-                brief.nextHint(item::hasHint).isPresent());
+                brief.nextHint(item::hasHint).isPresent(),
+                observed());
         var draft = new Situation.Draft(
                 () -> HumanFormat.truncate(work.text(), CODE_MAX) + lastRun(),
                 () -> work.check(Duration.ZERO),
                 () -> work.check(JUDGE_PATIENCE));
-        return new Situation(
-                brief, transcript(round, item), progress, left(), Narrator.onward(round.hasAnother(item)), draft);
+        return new Situation(brief, transcript(round, item), progress, left(), round.hasAnother(item), draft);
+    }
+
+    /// What was noted, with the tests from the form. An unclear dry run has nothing to confirm.
+    private Observations observed() {
+        Stream<Observation> noted = item.observations().all().stream()
+                .map(RoundObservations.Entry::noted)
+                .map(each -> each.isComplete() ? each.observation() : new Observation.DryRun("", "", Evidence.ENTERED));
+        Stream<Observation> entered = item.tests().stream()
+                .filter(test -> !item.hasMessage(test.seq()))
+                .map(test -> new Observation.DryRun(test.input(), test.expected(), Evidence.ENTERED));
+        return new Observations(Stream.concat(noted, entered).toList());
     }
 
     FactAnswers facts(Brief brief) {

@@ -3,6 +3,7 @@ package onsite.app.interview.debrief;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import onsite.app.interview.mock.HeardView;
 import onsite.app.interview.mock.MockContext;
 import onsite.app.interview.mock.MockUserContext;
 import onsite.app.platform.answers.RoomAnswerSource;
@@ -37,15 +38,25 @@ public record RoundSubjects(MockContext mocks, List<RoomAnswerSource> rooms, Spe
                 .flatMap(mock.sessions()::round)
                 .filter(round -> round.ended() && round.plan().rules().hasReaders())
                 .map(round -> new Subject(
-                        round.subject(),
-                        RoundDebrief.of(mock, round).subject(),
-                        round.address(),
-                        level(mock, round),
-                        Retelling.removedFrom(round.gradedItems().stream()
-                                .flatMap(item -> answers(mock, round, item))
-                                .toList()),
-                        false))
+                                round.subject(),
+                                RoundDebrief.of(mock, round).subject(),
+                                round.address(),
+                                level(mock, round),
+                                Retelling.removedFrom(round.gradedItems().stream()
+                                        .flatMap(item -> answers(mock, round, item))
+                                        .toList()),
+                                false)
+                        .withHeard(heard(mock, round)))
                 .filter(subject -> !subject.answers().isEmpty());
+    }
+
+    /// Only the notes that count.
+    private static List<Subject.Heard> heard(MockUserContext mock, RoundState round) {
+        return round.gradedItems().stream()
+                .flatMap(item -> HeardView.of(mock, round, item).rows().stream())
+                .filter(row -> row.entry().noted().counts())
+                .map(row -> new Subject.Heard(row.heading(), row.quote()))
+                .toList();
     }
 
     /// An interview on its own page has its own level, which may differ from the candidate's target.

@@ -18,6 +18,7 @@ import onsite.app.interview.mock.MockUserContext;
 import onsite.app.interview.mock.RoundExercisePicker;
 import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.registry.ExerciseRegistry;
+import onsite.app.platform.roundformats.RoundFormat;
 import onsite.app.platform.rounds.InterviewLoopState;
 import onsite.app.platform.rounds.RoundPlan;
 import onsite.app.platform.rounds.RoundState;
@@ -46,6 +47,7 @@ public record MockPages(MockContext mocks) implements Routes {
         routes.get("/mocks", mocks.withUser(this::list));
         routes.post("/mocks", mocks.withUser(this::start));
         routes.post("/mocks/single", mocks.withUser(this::single));
+        routes.get("/mocks/ready", this::ready);
         routes.get("/mocks/{id}", mocks.withUser(this::loop));
         routes.post("/mocks/{id}/rounds/{number}", mocks.withUser(this::begin));
     }
@@ -118,6 +120,12 @@ public record MockPages(MockContext mocks) implements Routes {
             mock.sessions().begin(RoundPlan.single(exercise.rounds().getFirst(), id, exercise.minutes()));
         }
         context.redirect(ExerciseRegistry.address(id), HttpStatus.SEE_OTHER);
+    }
+
+    /// The page before a single round, whose clock isn't running yet.
+    private void ready(Context context) {
+        RoundFormat format = mocks.format(FormParams.query(context, "type").orElse(RoundType.CODING.id()));
+        mocks.app().show(context, "interview/loops/ready", "Mock round", Section.MOCK, format);
     }
 
     /// Starts a timed round with one exercise.

@@ -50,6 +50,7 @@
     @endfor</ol>
   </section>
   <aside class="stack wide">
+    @if(current.isPresent())@template.interview.mock.models(chrome = chrome)@endif
     @if(!view.withoutStory().isEmpty())
     <section aria-labelledby="stories"><h2 id="stories">Stories to write</h2>
     <ul class="shortcuts">@for(var question : view.withoutStory())<li><a href="/stories/new?question=${question.slug().text()}">${question.name()}</a></li>@endfor</ul></section>

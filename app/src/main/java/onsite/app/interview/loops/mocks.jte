@@ -12,7 +12,7 @@
       title = "Mock round: " + view.round().get().label(),
       text = "The clock starts when you do.",
       sketch = ExerciseThumbnail.named("mock"),
-      actions = @`<form method="post" action="/mocks/single"><button class="primary big" name="type" value="${view.round().get().id()}">Start</button></form>`)
+      actions = @`<form action="/mocks/ready"><button class="primary big" name="type" value="${view.round().get().id()}">Start</button></form>`)
   @elseif(view.open().isPresent())
   !{var open = view.open().get();}
   @template.platform.web.panel(
@@ -43,7 +43,7 @@
   @endif
   <aside aria-labelledby="short">
     <h2 id="short">Just one round</h2>
-    <form method="post" action="/mocks/single"><ul class="shortcuts">
+    <form action="/mocks/ready"><ul class="shortcuts">
       @for(var format : view.menu())
       <li><button class="link" name="type" value="${format.id()}">${format.menu().orElseThrow().label()}</button><span>${format.length().label()}</span></li>
       @endfor

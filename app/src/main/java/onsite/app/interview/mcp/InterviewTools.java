@@ -49,7 +49,7 @@ record InterviewTools(
 
     private static final Map<String, Object> ROUND = text("The id that start_round returned.");
     private static final Map<String, Object> TURN = text(
-            "Your decision about this message, as a JSON object: facts, say, help and topic, as start_round explains.");
+            "Your decision about this message, as a JSON object: facts, say, help, topic, heard and moveOn, as start_round explains.");
 
     List<SyncToolSpecification> tools() {
         return List.of(

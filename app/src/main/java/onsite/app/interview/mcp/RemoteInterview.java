@@ -54,6 +54,9 @@ final class RemoteInterview {
     /// The rounds that the assistant has tried to end over unscored work.
     private final Set<String> warned = ConcurrentHashMap.newKeySet();
 
+    /// The rounds whose latest message opened the next question, which an app may then ask for, too.
+    private final Set<String> movedOn = ConcurrentHashMap.newKeySet();
+
     RemoteInterview(LocalServer server) {
         this.server = server;
     }
@@ -104,6 +107,11 @@ final class RemoteInterview {
             fields.put("talk", "yes");
         }
         post(now, form, fields);
+        if (briefing(round).item() == now.item()) {
+            movedOn.remove(round);
+        } else {
+            movedOn.add(round);
+        }
         // Each of these waits a few seconds for the judge.
         for (int i = 0; i < LOOKS_MAX && briefing(round).reading(); i++) {
             post(now, "/observe", Map.of());
@@ -112,7 +120,8 @@ final class RemoteInterview {
     }
 
     String act(String round, String action, Map<String, String> fields) {
-        if (action.equals("look")) {
+        boolean hasMoved = movedOn.remove(round);
+        if (action.equals("look") || (action.equals("next_question") && hasMoved)) {
             told.remove(round);
             return news(round);
         }
@@ -139,6 +148,7 @@ final class RemoteInterview {
 
     /// @param source empty for what's in Onsite's editor
     String run(String round, String language, String source, boolean submit) {
+        movedOn.remove(round);
         RoundBriefing now = running(round);
         if (now.kind() == Kind.DESIGN) {
             if (!source.isBlank()) {

@@ -28,7 +28,7 @@ record RoundBriefer(MockContext mocks, DesignRooms designs, UserContext user, Ro
             - test: input, expected. A test of the candidate's own, written like the examples.
             - hint: no fields. Only when the candidate asks for one; it costs points.
             - complexity: time, space. Once the code is accepted.
-            Code can run once there is an approach and a test. Never write or fix the candidate's code.""";
+            The candidate can run or submit at any time. What they say in the chat needs no action. Never write or fix the candidate's code.""";
 
     private static final String BOUND =
             " If the candidate states the best solution's bound with other variables, pass their expression instead.";
@@ -156,6 +156,7 @@ record RoundBriefer(MockContext mocks, DesignRooms designs, UserContext user, Ro
                         request.statement(),
                         list("Prepared questions, by FACT_ID. Don't show them:", request.facts()),
                         list("Topics, by TOPIC_ID. Don't show them:", request.topics()),
+                        list("Take notes on these, by LISTEN_ID (listenFor):", request.listenFor()),
                         notes(request),
                         actions)
                 .filter(part -> !part.isEmpty())

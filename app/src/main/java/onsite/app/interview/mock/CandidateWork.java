@@ -224,7 +224,7 @@ public record CandidateWork(MockUserContext mock, RoundState round, RoundExercis
                 : check;
     }
 
-    WorkCheck describe(Submission code, Judgement judgement) {
+    public WorkCheck describe(Submission code, Judgement judgement) {
         return switch (judgement.verdict()) {
             case ACCEPTED ->
                 new WorkCheck.Passes(

@@ -67,6 +67,11 @@ public record MockUserContext(MockContext mocks, UserContext user, MockSessionSe
                 .isPresent();
     }
 
+    /// Whether a person conducts the round, through a link of its own or its loop's.
+    public boolean isWithFriend(RoundState round) {
+        return round.plan().shared() || hasInterviewer(round);
+    }
+
     /// The POST URL that starts the current exercise on its own page, if it has one.
     public Optional<String> entrance(RoundState round) {
         return round.current()

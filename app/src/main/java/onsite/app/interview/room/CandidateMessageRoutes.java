@@ -192,7 +192,7 @@ final class CandidateMessageRoutes implements Routes {
         request.add(new MockEvent.Hint(request.index(), OptionalInt.of(next), false));
     }
 
-    /// For apps and scripts, which send the complexity in fields of its own.
+    /// For corrections on the page, and for apps and scripts. The complexity comes in fields of its own.
     private static void approach(RoundExerciseRequest request) {
         Context context = request.context();
         Costs time = MockFormFields.text(context, "time").isEmpty() ? Costs.NONE : MockFormFields.time(request);
@@ -201,15 +201,16 @@ final class CandidateMessageRoutes implements Routes {
         String text = MockFormFields.text(context, "text");
         var wording = new CandidateMessage(
                 text, DialogueAct.STATEMENT, !text.isBlank(), new ComplexityClaim(costs.time(), costs.space(), ""));
-        new InterviewerTurn(request).replyTo(new WorkMessage(wording, costs, !text.isBlank()));
+        new InterviewerTurn(request).replyTo(WorkMessage.entered(wording, costs, !text.isBlank()));
     }
 
     private static void complexity(RoundExerciseRequest request) {
         Costs costs = MockFormFields.time(request).updatedBy(MockFormFields.space(request));
         if (request.mock().brief(request.round(), request.item()).isPresent()
-                && request.item().approach().isPresent()) {
+                && (request.item().approach().isPresent() || !request.mock().isWithFriend(request.round()))) {
             new InterviewerTurn(request)
-                    .replyTo(new WorkMessage(CandidateMessage.of("My code takes " + costs.sentence()), costs, false));
+                    .replyTo(WorkMessage.entered(
+                            CandidateMessage.of("My code takes " + costs.sentence()), costs, false));
         } else {
             request.add(new MockEvent.Complexity(request.index(), costs));
         }

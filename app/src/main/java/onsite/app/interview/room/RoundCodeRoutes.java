@@ -6,6 +6,7 @@ import io.javalin.http.Context;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import onsite.app.interview.conversation.CodingStage;
 import onsite.app.interview.conversation.InterviewerTurn;
 import onsite.app.interview.mock.MockContext;
@@ -17,8 +18,10 @@ import onsite.app.platform.context.UserContext;
 import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.rounds.MockEvent;
 import onsite.app.platform.rounds.RoundExerciseState;
+import onsite.app.platform.rounds.RoundObservations;
 import onsite.app.platform.rounds.RoundPlan;
 import onsite.app.platform.rounds.RoundState;
+import onsite.app.platform.rounds.StoredObservation;
 import onsite.app.platform.store.DraftKey;
 import onsite.app.platform.store.SubmissionId;
 import onsite.app.platform.submissions.DraftRequestHandler;
@@ -115,19 +118,15 @@ public record RoundCodeRoutes(MockContext mocks) implements Routes {
             throw Refusals.conflict(
                     "Can't run code", "You can't run code in this round. Trace a test by hand, and then submit.");
         }
-        if (item.approach().isEmpty()) {
-            new InterviewerTurn(request).askForApproach();
-            throw Refusals.conflict("No approach yet", "First tell the interviewer how your code works.");
-        }
-        if (!item.mayRun()) {
-            new InterviewerTurn(request).askForTest();
-            throw Refusals.conflict("No test yet", "First add a test with the answer you expect.");
+        if (request.mock().isWithFriend(request.round())) {
+            requireApproachAndTest(request);
         }
         List<String> inputs = item.tests().stream()
                 .map(RoundExerciseState.OwnTest::input)
                 .distinct()
                 .toList();
-        TestScope scope = ownTests ? new TestScope.Custom(inputs) : new TestScope.All();
+        TestScope tried = inputs.isEmpty() ? new TestScope.Samples() : new TestScope.Custom(inputs);
+        TestScope scope = ownTests ? tried : new TestScope.All();
         MockUserContext mock = request.mock();
         // The judge would mistake a time per call for the total, and would confirm O(n log k) as O(n log n).
         boolean perCall = mock.problem(item)
@@ -138,11 +137,12 @@ public record RoundCodeRoutes(MockContext mocks) implements Routes {
                 .filter(time -> !perCall && time.isPlain())
                 .map(StatedCost::growth);
         Submission code = MockFormFields.submission(item, language, source).withStatedTime(stated);
-        if (item.plan().traced()) {
+        List<String> traced = ownTests ? List.of() : tracedInputs(item);
+        if (!traced.isEmpty()) {
             // The score needs to know whether the traced tests expect the right answers. Earlier code may not
             // have compiled.
             SubmissionId check =
-                    mocks.app().submissions().submit(mock.user().person(), code, new TestScope.Custom(inputs));
+                    mocks.app().submissions().submit(mock.user().person(), code, new TestScope.Custom(traced));
             request.add(new MockEvent.Run(item.index(), Optional.of(check)));
         }
         SubmissionId id = mocks.app().submissions().submit(mock.user().person(), code, scope);
@@ -156,6 +156,33 @@ public record RoundCodeRoutes(MockContext mocks) implements Routes {
             mock.sessions().changed(request.round());
         });
         context.status(202).contentType("application/json").result(RecordJson.write(Map.of("id", id.text())));
+    }
+
+    private static void requireApproachAndTest(RoundExerciseRequest request) {
+        if (request.item().approach().isEmpty()) {
+            new InterviewerTurn(request).askForApproach();
+            throw Refusals.conflict("No approach yet", "First tell the interviewer how your code works.");
+        }
+        if (!request.item().mayRun()) {
+            new InterviewerTurn(request).askForTest();
+            throw Refusals.conflict("No test yet", "First add a test with the answer you expect.");
+        }
+    }
+
+    /// The inputs that the candidate went through by hand. A proposal is included, because they may still confirm it.
+    private static List<String> tracedInputs(RoundExerciseState item) {
+        if (!item.plan().traced() && !item.submissions().isEmpty()) {
+            return List.of(); // only a test before the first submission earns a point
+        }
+        Stream<String> tests = item.tests().stream()
+                .filter(test -> item.plan().traced() || !test.trace().isEmpty())
+                .map(RoundExerciseState.OwnTest::input);
+        Stream<String> dryRuns = item.observations()
+                .about(StoredObservation.About.DRY_RUN)
+                .map(RoundObservations.Entry::noted)
+                .filter(StoredObservation::isComplete)
+                .map(StoredObservation::value);
+        return Stream.concat(tests, dryRuns).distinct().toList();
     }
 
     /// Once the code is accepted, the interviewer moves on.

@@ -1,9 +1,11 @@
 package onsite.app.interview.room;
 
+import java.util.List;
 import java.util.Optional;
 import onsite.app.interview.conversation.InterviewConversation;
 import onsite.app.interview.mock.CandidateWork;
 import onsite.app.interview.mock.CodingView;
+import onsite.app.interview.mock.HeardView;
 import onsite.app.interview.mock.MockUserContext;
 import onsite.app.interview.mock.QuestionView;
 import onsite.app.interview.mock.RoundTimer;
@@ -17,6 +19,7 @@ import onsite.app.platform.rounds.RoundState;
 /// @param counts whether the round would count if it ended now
 /// @param unsubmitted whether the latest code of some exercise has no verdict
 /// @param room the POST URL that starts the exercise on its own page; empty if it has none
+/// @param notes what the interviewer noted, for each exercise
 /// @param model the name of the model in Setup
 public record RoundInProgressView(
         RoundState round,
@@ -31,6 +34,7 @@ public record RoundInProgressView(
         Optional<CodingView> coding,
         Optional<QuestionView> question,
         Optional<InterviewConversation> conversation,
+        List<HeardView> notes,
         Optional<String> model) {
 
     static RoundInProgressView of(MockUserContext mock, RoundState round) {
@@ -48,7 +52,20 @@ public record RoundInProgressView(
                 current.flatMap(item -> CodingView.of(mock, round, item)),
                 current.filter(item -> !item.isProblem()).map(item -> QuestionView.of(mock, round, item)),
                 current.map(item -> InterviewConversation.of(mock, round, item)),
+                round.items().stream()
+                        .map(item -> HeardView.of(mock, round, item))
+                        .toList(),
                 mock.app().ownModel().name());
+    }
+
+    /// The notes on the current exercise.
+    public HeardView heard() {
+        return notes.get(round.item());
+    }
+
+    /// Shows how to write a test's input; may be empty.
+    public String sampleInput() {
+        return coding.map(it -> CodingView.sampleInput(it.problem())).orElse("");
     }
 
     public String address() {

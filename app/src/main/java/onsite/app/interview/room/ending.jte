@@ -2,6 +2,19 @@
 <dialog id="ending" aria-labelledby="ending-title">
   <h2 id="ending-title">End the round?</h2>
   <div id="ending-limit">
+    @for(var item : view.round().gradedItems())
+    !{var heard = view.notes().get(item.index());}
+    @if(!heard.proposals().isEmpty())
+    <form method="post" action="${view.address()}/confirm" class="notice warn stack" data-parts="ending-limit heard">
+      <p>These notes earn no points until you confirm them:</p>
+      <ul class="plain-list">
+        @for(var row : heard.proposals())<li>${row.heading()} <q>${row.quote()}</q></li>@endfor
+      </ul>
+      <input type="hidden" name="item" value="${item.index()}">
+      <div class="row"><button name="upTo" value="${heard.upTo()}">Confirm them</button></div>
+    </form>
+    @endif
+    @endfor
   @if(view.owesAnswer())
   <p class="notice warn">The interviewer is waiting for your answer. If you end now, that question counts as unanswered.</p>
   @endif

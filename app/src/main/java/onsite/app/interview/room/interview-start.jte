@@ -8,7 +8,7 @@
       eyebrow = "Mock round",
       note = view.minutes() + " min",
       title = view.name(),
-      text = "Ask a question, explain your approach, and run a test of your own before you submit. The clock starts right away.",
+      text = "Ask a question, explain your approach, and test your code, in any order. The clock starts right away.",
       sketch = onsite.app.platform.web.ExerciseThumbnail.named("mock"),
       actions = @`
         <form method="post" action="/interview/${view.slug()}"><button class="primary big">Start the round</button></form>
@@ -22,6 +22,7 @@
       <li>No hints, right the first time<span>4</span></li>
       <li>A question, a plan, a test<span>4</span></li>
     </ul>
+    @template.interview.mock.models(chrome = chrome)
     <p class="hint-line">This is practice. For a round that counts toward readiness, <a href="/mocks">let Onsite pick the problem</a>.</p>
   </aside>
   @if(!view.earlier().isEmpty())

@@ -2,7 +2,7 @@
 @param onsite.app.interview.room.RoundInProgressView view
 !{var box = view.messageBox().orElseThrow();}
 <div class="stack">
-  <form method="post" action="${view.address()}/ask" class="row" id="message" data-talk="session-head talk-log clarify" data-observe="${view.address()}/observe">
+  <form method="post" action="${view.address()}/ask" class="row" id="message" data-talk="session-head talk-log clarify heard test-list" data-observe="${view.address()}/observe">
     <input type="hidden" name="item" value="${view.round().item()}">
     <textarea id="own-question" name="text" rows="2" maxlength="20000" required placeholder="Talk to your interviewer" aria-label="Your message"></textarea>
     <button class="square" aria-label="Send" title="Send (Enter)">${Icons.of("send")}</button>

@@ -3,7 +3,7 @@
 @import onsite.app.interview.room.RoundInProgressView
 @param RoundInProgressView view
 @param InterviewConversation conversation
-<section class="talk" id="talk" aria-label="Interviewer">
+<section class="talk" id="talk" aria-label="Interviewer" data-round="${view.address()}" data-item="${view.round().item()}">
   @if(view.round().items().size() > 1)
   <div class="pane-head" id="questions">
     <b>Question ${view.round().item() + 1} of ${view.round().items().size()}</b><span class="space"></span>
@@ -23,6 +23,12 @@
     <div class="${line.mine() ? "me" : line.equals(conversation.latest()) ? (line.byModel() ? "latest by-model" : "latest") : line.byModel() ? "by-model" : null}" id="${line.id()}" tabindex="-1">
       <b>${line.speaker()}</b>
       <div class="prose">${line.text()}</div>
+      @if(conversation.offersGuess(line))
+      <form method="post" action="${view.address()}/ask" data-parts="talk-log clarify" data-focus="own-question">
+        <input type="hidden" name="item" value="${view.round().item()}">
+        <button name="text" value="Yes.">Yes, that's my question</button>
+      </form>
+      @endif
       @if(conversation.offersHint(line) && view.messageBox().filter(it -> it.hasHintsLeft()).isPresent())
       <form method="post" action="${view.address()}/hint" data-parts="talk-log clarify" data-focus="own-question">
         <input type="hidden" name="item" value="${view.round().item()}">
@@ -42,6 +48,7 @@
     @if(!conversation.failure().isEmpty())<p class="hint-line" id="model-failure">${conversation.failure()} The interview goes on with the built-in interviewer.</p>@endif
   </div>
   @if(view.messageBox().isPresent())
+  @template.interview.room.heard(view = view)
   <div class="answering">@template.interview.room.message-box(view = view)</div>
   @endif
 </section>

@@ -16,6 +16,7 @@ import onsite.rubrics.Reading;
 /// @param editable whether the candidate can still change the answers, which discards their reading. Otherwise, the
 ///     first reading that counts is final
 /// @param transcribing whether the answers still lack a transcript that's being made
+/// @param heard what the interviewer noted, which the candidate confirms with an app's transcript
 public record Subject(
         String key,
         String title,
@@ -23,17 +24,27 @@ public record Subject(
         Level level,
         List<Answer> answers,
         boolean editable,
-        boolean transcribing) {
+        boolean transcribing,
+        List<Heard> heard) {
+    /// @param note such as `Time: O(n)`
+    /// @param quote may be empty
+    public record Heard(String note, String quote) {}
+
     public Subject {
         answers = List.copyOf(answers);
+        heard = List.copyOf(heard);
     }
 
     public Subject(String key, String title, String address, Level level, List<Answer> answers, boolean editable) {
-        this(key, title, address, level, answers, editable, false);
+        this(key, title, address, level, answers, editable, false, List.of());
     }
 
     public Subject whileTranscribing() {
-        return new Subject(key, title, address, level, answers, editable, true);
+        return new Subject(key, title, address, level, answers, editable, true, heard);
+    }
+
+    public Subject withHeard(List<Heard> notes) {
+        return new Subject(key, title, address, level, answers, editable, transcribing, notes);
     }
 
     /// Its current reading, which is new if nothing usable is stored.

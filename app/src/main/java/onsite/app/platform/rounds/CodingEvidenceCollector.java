@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import onsite.app.platform.store.StoredSubmission;
 import onsite.catalog.ProblemCatalog;
 import onsite.coach.mock.CodingEvidence;
@@ -43,19 +44,40 @@ record CodingEvidenceCollector(
                 early,
                 item.askedFirst(),
                 new CandidateTestChecker(problem, item, submissions::judgement).beforeSubmitting(),
-                item.approaches().stream()
-                        .map(each -> new Plan(
-                                item.at(each.seq()),
-                                item.isClear(each) || item.rules().creditsUnclear(each),
-                                item.isClear(each),
-                                each.costs().statedTime(),
-                                claimedSpace(item, each.costs(), problem)))
-                        .toList(),
+                plans(item, problem),
                 attempts(item),
                 hintTimes(round, item, solved),
                 timeline.hadReadSolution(round, item, solved),
                 new FollowUpAnswers(item).isIncomplete(),
                 item.plan().traced());
+    }
+
+    /// Only what counts, in the order in which it was said.
+    private static List<Plan> plans(RoundExerciseState item, Problem problem) {
+        var plans = new TreeMap<Integer, List<Plan>>();
+        item.unobservedApproaches()
+                .forEach(each -> plans.put(
+                        each.seq(),
+                        List.of(new Plan(
+                                item.at(each.seq()),
+                                item.isClear(each) || item.rules().creditsUnclear(each),
+                                item.isClear(each),
+                                each.costs().statedTime(),
+                                claimedSpace(item, each.costs(), problem)))));
+        for (RoundObservations.Entry each : item.observations().all()) {
+            StoredObservation noted = each.noted();
+            if (noted.counts() && noted.about() != StoredObservation.About.DRY_RUN) {
+                boolean explains = noted.about() == StoredObservation.About.APPROACH;
+                plans.computeIfAbsent(each.seq(), _ -> new ArrayList<>())
+                        .add(new Plan(
+                                item.at(each.seq()),
+                                explains,
+                                explains,
+                                noted.costs().statedTime(),
+                                claimedSpace(item, noted.costs(), problem)));
+            }
+        }
+        return plans.values().stream().flatMap(List::stream).toList();
     }
 
     /// When the candidate got each hint, earliest first.

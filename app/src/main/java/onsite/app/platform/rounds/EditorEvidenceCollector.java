@@ -43,7 +43,7 @@ record EditorEvidenceCollector(RoundSubmissions submissions, RoundTimeline timel
                 .distinct()
                 .count();
         double helpPerStage = (double) timeline.countHelp(round, item, at) / stages;
-        boolean unexplained = rule.requiresExplanation() && item.approach().isEmpty();
+        boolean unexplained = rule.requiresExplanation() && !item.isExplained();
         return new EditorExerciseScore.Solved(took, readSolution, hints, helpPerStage, unexplained);
     }
 

@@ -37,6 +37,9 @@ public record FollowUpAnswers(RoundExerciseState item) {
                 .anyMatch(each -> each.intent() == Intent.FOLLOW_UP && Declining.matches(each.text()))) {
             return true;
         }
+        if (item.asked().stream().anyMatch(this::skips)) {
+            return true;
+        }
         int submitted = item.submissions().stream()
                 .mapToInt(RoundExerciseState.Sent::seq)
                 .max()
@@ -48,6 +51,12 @@ public record FollowUpAnswers(RoundExerciseState item) {
             return false;
         }
         return moves.isEmpty() ? hadTime() && !statedTimeAfter(submitted) : isOwed(moves.getLast());
+    }
+
+    /// "Let's move on", instead of an answer.
+    private boolean skips(RoundExerciseState.Asked message) {
+        return message.intent() == Intent.GIVING_UP
+                && item.reply(message.seq()).observed().isPresent();
     }
 
     /// A quick candidate answers the verdict's question while the judge is still running.

@@ -18,15 +18,18 @@ import onsite.interviewer.TurnResult;
 /// @param failure why the model in Setup didn't decide; may be empty
 /// @param correctable whether the candidate may turn the message from a question into an explanation, or back
 /// @param spoken empty in earlier versions, whose replies `onsite.app.interview.compat` converts
+/// @param observed what the interviewer noted in the message. If it's absent, an approach and its complexity count as
+///     they are, as with a friend
 public record InterviewerReply(
         @JsonInclude(Include.NON_EMPTY) List<Integer> facts,
         @JsonInclude(Include.NON_EMPTY) List<String> covered,
         @JsonInclude(Include.NON_EMPTY) String model,
         @JsonInclude(Include.NON_EMPTY) String failure,
         @JsonInclude(Include.NON_DEFAULT) boolean correctable,
-        Optional<Spoken> spoken) {
+        Optional<Spoken> spoken,
+        Optional<List<StoredObservation>> observed) {
     public static final InterviewerReply NONE =
-            new InterviewerReply(List.of(), List.of(), "", "", false, Optional.empty());
+            new InterviewerReply(List.of(), List.of(), "", "", false, Optional.empty(), Optional.empty());
 
     /// What the interviewer said; see [Reply].
     ///
@@ -50,7 +53,17 @@ public record InterviewerReply(
         boolean plan = !turn.heard().all(Observation.Plan.class).isEmpty();
         var spoken = new Spoken(reply.move(), reply.topic(), reply.answer(), reply.words(), reply.help(), plan);
         return new InterviewerReply(
-                reply.factNumbers(), turn.heard().covered(), reply.model(), turn.failure(), true, Optional.of(spoken));
+                reply.factNumbers(),
+                turn.heard().covered(),
+                reply.model(),
+                turn.failure(),
+                true,
+                Optional.of(spoken),
+                Optional.empty());
+    }
+
+    public InterviewerReply observing(List<StoredObservation> noted) {
+        return new InterviewerReply(facts, covered, model, failure, correctable, spoken, Optional.of(noted));
     }
 
     public Optional<Reply> said() {

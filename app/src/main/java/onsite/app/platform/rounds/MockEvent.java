@@ -114,6 +114,14 @@ public sealed interface MockEvent
     /// @param message the sequence number of its event
     record Withdrawn(int item, int message) implements OfItem {}
 
+    /// The candidate agreed with what the interviewer had proposed; see [RoundObservations].
+    ///
+    /// @param upTo the sequence number of the latest message that it covers
+    record Confirmed(int item, int upTo) implements OfItem {}
+
+    /// The candidate rejected one of the [RoundObservations].
+    record Dismissed(int item, int message, int index) implements OfItem {}
+
     /// @param trace the code's steps on this input, in the candidate's words; may be empty
     record Test(
             int item,

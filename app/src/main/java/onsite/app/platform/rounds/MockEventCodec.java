@@ -129,6 +129,8 @@ public final class MockEventCodec {
             case SCORED -> MockEvent.Scored.class;
             case EXTRA -> MockEvent.Extra.class;
             case WITHDRAWN -> MockEvent.Withdrawn.class;
+            case CONFIRMED -> MockEvent.Confirmed.class;
+            case DISMISSED -> MockEvent.Dismissed.class;
         };
     }
 

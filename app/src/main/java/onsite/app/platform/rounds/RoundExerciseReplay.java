@@ -2,10 +2,12 @@ package onsite.app.platform.rounds;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import onsite.app.platform.compat.RuleVersion;
 import onsite.app.platform.rounds.RoundExerciseState.Approach;
 import onsite.app.platform.rounds.RoundExerciseState.Asked;
@@ -34,6 +36,7 @@ final class RoundExerciseReplay {
     private final List<Approach> approaches = new ArrayList<>();
     private final Map<Integer, InterviewerReply> replies = new HashMap<>();
     private final List<OwnTest> tests = new ArrayList<>();
+    private RoundObservations observations = RoundObservations.NONE;
     private @Nullable Costs complexity;
     private int complexitySeq;
     private final List<Sent> runs = new ArrayList<>();
@@ -60,7 +63,10 @@ final class RoundExerciseReplay {
                 hints,
                 approaches,
                 replies,
-                tests,
+                Stream.concat(tests.stream(), dryRuns())
+                        .sorted(Comparator.comparingInt(OwnTest::seq))
+                        .toList(),
+                observations,
                 Optional.ofNullable(complexity),
                 complexitySeq,
                 runs,
@@ -68,6 +74,22 @@ final class RoundExerciseReplay {
                 notes,
                 room,
                 Optional.ofNullable(result));
+    }
+
+    /// The whole message is a dry run's trace.
+    private Stream<OwnTest> dryRuns() {
+        return observations
+                .counted(StoredObservation.About.DRY_RUN)
+                .map(each -> new OwnTest(
+                        each.seq(), each.noted().value(), each.noted().detail(), words(each.seq())));
+    }
+
+    private String words(int seq) {
+        return Stream.concat(
+                        asked.stream().filter(each -> each.seq() == seq).map(Asked::text),
+                        approaches.stream().filter(each -> each.seq() == seq).map(Approach::text))
+                .findFirst()
+                .orElse("");
     }
 
     /// Adds time to the current stage.
@@ -100,9 +122,15 @@ final class RoundExerciseReplay {
             case MockEvent.Approach it -> {
                 var costs = new Costs(it.time(), it.space(), it.timeAsSaid(), it.spaceAsSaid());
                 approaches.add(new Approach(seq, it.text(), costs, it.offTopic()));
-                it.reply().ifPresent(reply -> replies.put(seq, reply));
+                it.reply().ifPresent(reply -> keep(reply, seq));
             }
             case MockEvent.Withdrawn it -> withdraw(it.message());
+            case MockEvent.Confirmed it -> observations = observations.confirmedUpTo(it.upTo());
+            case MockEvent.Dismissed it ->
+                observations = observations
+                        .find(it.message(), it.index())
+                        .map(observations::dismissing)
+                        .orElse(observations);
             case MockEvent.Complexity it -> {
                 complexity = new Costs(it.time(), it.space(), it.timeAsSaid(), it.spaceAsSaid());
                 complexitySeq = seq;
@@ -117,8 +145,13 @@ final class RoundExerciseReplay {
         }
     }
 
+    private void keep(InterviewerReply reply, int seq) {
+        replies.put(seq, reply);
+        observations = observations.with(seq, reply.observed().orElse(List.of()));
+    }
+
     private void ask(MockEvent.Asked event, int seq) {
-        event.reply().ifPresent(reply -> replies.put(seq, reply));
+        event.reply().ifPresent(reply -> keep(reply, seq));
         Intent intent = event.intent().orElse(Intent.QUESTION);
         Optional<Integer> index = event.question().stream().boxed().findAny();
         var now = new Asked(seq, index, event.text(), event.maybe().orElse(List.of()), seq, intent);
@@ -139,6 +172,7 @@ final class RoundExerciseReplay {
     /// An approach that's withdrawn takes the stage that it began with it. Help still counts.
     private void withdraw(int message) {
         asked.removeIf(each -> each.seq() == message);
+        observations = observations.withoutMessage(message);
         if (replies.getOrDefault(message, InterviewerReply.NONE).help() == 0) {
             replies.remove(message);
         }

@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.app.platform.compat.RuleVersion;
+import onsite.app.platform.rounds.StoredObservation.About;
 import onsite.app.platform.store.SubmissionId;
 import onsite.coach.mock.CodingEvidence.Questioned;
 import onsite.exercise.ExerciseId;
@@ -28,7 +29,7 @@ import onsite.interviewer.Move;
 /// @param said the interviewer's messages, in order
 /// @param approaches in order, even blank ones
 /// @param replies by the sequence number of the message or approach
-/// @param tests the candidate's own, in order
+/// @param tests the candidate's own, with the dry runs that count, in order
 /// @param complexity as stated at the end; empty until then
 /// @param complexitySeq the event that stated it; 0 until then
 /// @param runs on own tests, oldest first
@@ -50,6 +51,7 @@ public record RoundExerciseState(
         List<Approach> approaches,
         Map<Integer, InterviewerReply> replies,
         List<OwnTest> tests,
+        RoundObservations observations,
         Optional<Costs> complexity,
         int complexitySeq,
         List<Sent> runs,
@@ -121,7 +123,7 @@ public record RoundExerciseState(
         return hints.stream().anyMatch(h -> h.index() == hint);
     }
 
-    /// The latest approach that isn't blank. Nobody can run code without one.
+    /// The latest approach that isn't blank.
     public Optional<Approach> approach() {
         return approaches.reversed().stream()
                 .filter(each -> !each.text().isBlank())
@@ -133,8 +135,21 @@ public record RoundExerciseState(
         return rules.isClear(plan.type(), approach, approaches);
     }
 
+    /// Whether the candidate has given an approach that counts.
     public boolean isExplained() {
-        return approaches.stream().anyMatch(this::isClear);
+        return unobservedApproaches().anyMatch(this::isClear)
+                || observations.counted(About.APPROACH).findAny().isPresent();
+    }
+
+    /// Those that count as they are. The others only count through their [#observations].
+    Stream<Approach> unobservedApproaches() {
+        return approaches.stream().filter(each -> reply(each.seq()).observed().isEmpty());
+    }
+
+    /// Whether the candidate can still reject an observation. Once it counts and code was judged with it, they can't.
+    public boolean mayDismiss(RoundObservations.Entry entry) {
+        Stream<Sent> results = entry.noted().about() == About.DRY_RUN ? sent() : submissions.stream();
+        return !entry.noted().counts() || results.noneMatch(each -> each.seq() > entry.seq());
     }
 
     public InterviewerReply reply(int seq) {
@@ -168,10 +183,14 @@ public record RoundExerciseState(
     /// could guess its meaning. Words without a complexity don't count as the approach: they may
     /// only restate the problem.
     Questioned askedFirst() {
-        Stream<Approach> plans = approaches.stream()
+        Stream<Approach> plans = unobservedApproaches()
                 .filter(this::isClear)
                 .filter(each -> rules.endsQuestions(each.costs().time()));
-        int begun = Stream.concat(plans.map(Approach::seq), submissions.stream().map(Sent::seq))
+        int begun = Stream.of(
+                        plans.map(Approach::seq),
+                        observations.counted(About.TIME).map(RoundObservations.Entry::seq),
+                        submissions.stream().map(Sent::seq))
+                .flatMap(each -> each)
                 .min(Integer::compare)
                 .orElse(Integer.MAX_VALUE);
         if (replies.entrySet().stream()
@@ -194,12 +213,18 @@ public record RoundExerciseState(
         return inOwnWords || question.index().isPresent() || !question.maybe().isEmpty();
     }
 
-    /// The most recently stated time, and the most recently stated space.
+    /// The most recently stated time, and the most recently stated space, even if they're only proposed.
     public Costs stated() {
+        return statedBefore(Integer.MAX_VALUE);
+    }
+
+    /// The same, as of an event.
+    public Costs statedBefore(int seq) {
         var claims = new TreeMap<Integer, Costs>();
-        approaches.forEach(each -> claims.put(each.seq(), each.costs()));
+        unobservedApproaches().forEach(each -> claims.put(each.seq(), each.costs()));
+        observations.all().forEach(each -> claims.merge(each.seq(), each.noted().costs(), Costs::updatedBy));
         complexity.ifPresent(costs -> claims.put(complexitySeq, costs));
-        return claims.values().stream().reduce(Costs.NONE, Costs::updatedBy);
+        return claims.headMap(seq).values().stream().reduce(Costs.NONE, Costs::updatedBy);
     }
 
     /// The sequence numbers of the replies whose help counts like a hint, in order.
@@ -214,7 +239,7 @@ public record RoundExerciseState(
         return List.copyOf(counted);
     }
 
-    /// Code may be run once there is an approach and a test.
+    /// With a friend, code may be run once there is an approach and a test.
     public boolean mayRun() {
         return approach().isPresent() && !tests.isEmpty();
     }
@@ -223,7 +248,7 @@ public record RoundExerciseState(
     /// notes, so they always count.
     boolean isAttempted() {
         return isProblem()
-                ? approach().isPresent()
+                ? approach().isPresent() || !submissions.isEmpty()
                 : !exercise().is(ExerciseId.QUESTION)
                         || !notes.isBlank()
                         || !answers().isEmpty();
@@ -269,7 +294,10 @@ public record RoundExerciseState(
 
     /// Whether the interviewer had heard a plan by then, and not just thinking aloud.
     public boolean hasPlanBefore(int seq) {
-        return approaches.stream()
+        if (observations.about(About.APPROACH).anyMatch(each -> each.seq() <= seq)) {
+            return true;
+        }
+        return unobservedApproaches()
                 .filter(each -> each.seq() <= seq && !each.text().isBlank())
                 .anyMatch(each -> reply(each.seq())
                         .spoken()

@@ -44,6 +44,8 @@ public final class MockEventLog {
         OPENED,
         SCORED,
         WITHDRAWN,
+        CONFIRMED,
+        DISMISSED,
         EXTRA
     }
 

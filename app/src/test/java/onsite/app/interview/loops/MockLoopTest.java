@@ -296,16 +296,13 @@ class MockLoopTest {
     }
 
     @Test
-    void nothingRunsBeforeAnApproachAndAnOwnTest() throws Exception {
+    void codeRunsWithoutAnApproachOrATest() throws Exception {
         String session = interview("two-sum");
         ObjectNode code = code("class Solution:\n    pass\n");
         assertThat(select(session, "#editor")).isNotEmpty();
         assertThat(json(session + "/code", "PUT", code).statusCode()).isEqualTo(204);
-        assertThat(json(session + "/submit", "POST", code).body()).contains("No approach yet");
-
-        form(session + "/approach", Map.of("item", "0", "text", "a map", "time", "n", "space", "n"));
-        assertThat(json(session + "/submit", "POST", code).body()).contains("No test yet");
-        assertThat(json(session + "/run", "POST", code).statusCode()).isEqualTo(409);
+        assertThat(json(session + "/run", "POST", code).statusCode()).isEqualTo(202);
+        assertThat(json(session + "/submit", "POST", code).statusCode()).isEqualTo(202);
 
         var unusable = form(session + "/test", Map.of("item", "0", "input", "nums = nonsense", "expected", "1"));
         assertThat(unusable.statusCode()).isEqualTo(422);

@@ -121,7 +121,7 @@ class RoundReplayTest {
     }
 
     @Test
-    void codeMayRunOnceThereIsAnApproachAndATest() throws Exception {
+    void withAFriendCodeMayRunOnceThereIsAnApproachAndATest() throws Exception {
         begun();
         assertThat(state().items().getFirst().mayRun()).isFalse();
         at(1, Kind.APPROACH, "{'item':0,'text':'hash','time':'n','space':'n'}");

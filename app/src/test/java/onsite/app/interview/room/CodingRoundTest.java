@@ -87,6 +87,10 @@ class CodingRoundTest {
         return latest(round);
     }
 
+    private static void confirm(String round) throws Exception {
+        began(api.form(round + "/confirm", Map.of("item", "0")));
+    }
+
     private static void test(String round, String input, String expected) throws Exception {
         began(api.form(round + "/test", Map.of("item", "0", "input", input, "expected", expected)));
     }
@@ -148,7 +152,7 @@ class CodingRoundTest {
         type(round, WRONG.replace("[0, 0]", "[0, 1]"));
         assertThat(done(round)).contains("Walk me through").doesNotContain("same question");
         type(round, RIGHT);
-        assertThat(done(round)).contains("I don't see a bug.", "complexity");
+        assertThat(done(round)).contains("I don't see a bug.", "submit").doesNotContain("complexity");
         test(round, "nums = [4, 9, 1], target = 10", "[1, 2]");
         send(round, "submit", RIGHT);
 
@@ -162,6 +166,7 @@ class CodingRoundTest {
         String round = round();
         say(round, "I'd keep a map, in O(n) time and O(1) space.");
         say(round, "Sorry, it's O(distinct) space.");
+        confirm(round);
         test(round, "nums = [4, 9, 1], target = 10", "[1, 2]");
         send(round, "submit", RIGHT);
 
@@ -286,10 +291,10 @@ class CodingRoundTest {
         assertThat(say(round, "It returns the same index twice.")).contains("Make your change");
         assertThat(say(round, "Is the array sorted?")).contains("no particular order");
         send(round, "submit", RIGHT);
-        assertThat(latest(round)).contains("time and space complexity");
+        assertThat(latest(round)).contains("One more question");
         assertThat(page(round)).doesNotContain("as fast as expected", "You said O(n)");
         api.form(round + "/complexity", Map.of("item", "0", "time", "n", "space", "n"));
-        assertThat(latest(round)).contains("One more question").doesNotContain("That's all");
+        assertThat(latest(round)).as("the follow-up stays open").isEqualTo("Okay.");
         began(api.form(round + "/ask", Map.of("item", "0", "text", "Two pointers if it's sorted?", "as", "explain")));
         assertThat(say(round, "I'd sort it on disk.")).contains("That's all from me");
         assertThat(page(round)).doesNotContain("go ahead", "Do you mean");
@@ -301,8 +306,8 @@ class CodingRoundTest {
     @Test
     void aQuestionCountsIfTheInterviewerCouldGuessWhatItMeans() throws Exception {
         String round = round();
-        assertThat(say(round, "Is it sorted, with duplicates?"))
-                .containsAnyOf("no particular order", "Values can repeat");
+        assertThat(say(round, "Is it sorted, with duplicates?")).startsWith("Do you mean");
+        assertThat(say(round, "Yes.")).containsAnyOf("no particular order", "Values can repeat");
 
         assertThat(debrief(round, "no")).contains("You asked about the problem first.");
     }
@@ -333,6 +338,7 @@ class CodingRoundTest {
         assertThat(explain(round, "Count them, and keep a heap.", "O(n + d log k)"))
                 .doesNotContain("Are you sure");
         say(round, "I'd count the words, and keep a heap of size k. That's O(N log K) time and O(D) space.");
+        confirm(round);
         test(round, "words = [\"a\", \"b\", \"a\"], k = 1", "[\"a\"]");
         send(round, "submit", solution);
 

@@ -55,6 +55,8 @@ class MockEventCodecTest {
             ASKED      | {'item':0,'intent':'answer','reply':{'covered':['own'],'model':'m',\
             'spoken':{'move':'probe','topic':{'type':'Criterion','scope':'','id':'result'},'words':'How?','help':0}}}
             WITHDRAWN  | {'item':0,'message':3}
+            CONFIRMED  | {'item':0,'upTo':3}
+            DISMISSED  | {'item':0,'message':3,'index':1}
             SAID       | {'item':0,'text':'Go on.'}
             HINT       | {'item':0,'hint':0,'given':false}
             APPROACH   | {'item':0,'text':'','time':'','space':''}

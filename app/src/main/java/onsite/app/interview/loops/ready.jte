@@ -1,0 +1,18 @@
+@import onsite.app.platform.web.ExerciseThumbnail
+@param onsite.app.platform.web.PageLayout chrome
+@param onsite.app.platform.roundformats.RoundFormat view
+@template.platform.web.layout(chrome = chrome, content = @`
+<div class="page narrow sections">
+  <h1 class="unseen">Mock round</h1>
+  @template.platform.web.panel(
+      eyebrow = "Ready?",
+      note = view.length().label(),
+      title = view.menu().map(entry -> entry.label()).orElse(view.countsAs().label()),
+      text = "The clock starts when you do. You'll see the question then, and you can pause at any time.",
+      sketch = ExerciseThumbnail.named("mock"),
+      actions = @`
+        <form method="post" action="/mocks/single"><button class="primary big" name="type" value="${view.id()}">Start the round</button></form>
+        <a class="or" href="/mocks">Not now</a>`)
+  @template.interview.mock.models(chrome = chrome)
+</div>
+`)
