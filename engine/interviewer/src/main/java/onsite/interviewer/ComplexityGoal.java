@@ -189,7 +189,7 @@ public record ComplexityGoal(
         return time.read(stated.growth()).compareTo(time.total());
     }
 
-    /// Whether a time that's too good to be true may be the rules' mistake, because the message has the right one, too.
+    /// Whether a time that's too fast may be the rules' mistake, because the message also has the right one.
     boolean mayBeMisheard(StatedCost stated, CandidateMessage message) {
         return compare(stated) < 0
                 && ComplexityClaim.bounds(message.text()).stream()

@@ -2,8 +2,6 @@ package onsite.interviewer;
 
 import java.util.ArrayList;
 import java.util.Collections;
-/// Finds the input and the result of a dry run in the candidate's words. It only knows values, such as `[1, 2]`, and
-/// not whether they fit the problem.
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -11,6 +9,8 @@ import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
+/// Finds the input and the result of a dry run in the candidate's words. It only knows values, such as `[1, 2]`, and
+/// not whether they fit the problem.
 final class DryRunReader {
     private static final List<String> NUMBERS =
             List.of("zero", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten");

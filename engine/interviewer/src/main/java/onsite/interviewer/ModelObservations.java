@@ -3,10 +3,6 @@ package onsite.interviewer;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-/// Tells a model what to take notes on, and checks its notes. A real quote doesn't prove the value beside it, so the
-/// value has to be in the candidate's words, too. Otherwise, the note is dropped.
-///
-/// @param message the candidate's new one
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -14,6 +10,10 @@ import java.util.stream.Stream;
 import onsite.rubrics.Quotes;
 import onsite.rubrics.Turn;
 
+/// Tells a model what to take notes on, and checks its notes. A real quote doesn't prove the value beside it, so the
+/// value has to be in the candidate's words, too. Otherwise, the note is dropped.
+///
+/// @param message the candidate's new one
 record ModelObservations(Situation now, String message) {
     private static final String APPROACH = "approach";
     private static final String TIME = "time";
@@ -87,7 +87,7 @@ record ModelObservations(Situation now, String message) {
         }
         CandidateMessage wording = CandidateMessage.of(said.message());
         boolean mayExplain = wording.explains() || !wording.isTerse();
-        return Optional.of(new Observation.Plan(mayExplain ? evidence : Evidence.proposed(evidence.quote())));
+        return Optional.of(new Observation.Plan(mayExplain ? evidence : Evidence.proposed(evidence.quote()), true));
     }
 
     private Optional<Observation> complexity(Turn.Heard note, Said said, Evidence evidence) {
@@ -109,7 +109,7 @@ record ModelObservations(Situation now, String message) {
                         costs, isDisputed(value, isTime, said) ? Evidence.proposed(evidence.quote()) : evidence));
     }
 
-    /// Whether the sentence gives another bound for the same thing, or gives this one as the space and not the time.
+    /// Whether the sentence gives another bound for the same thing, or only gives this one as the space.
     private static boolean isDisputed(GrowthExpression value, boolean isTime, Said said) {
         ComplexityClaim read = ComplexityClaim.in(said.sentence());
         String same = isTime ? read.time() : read.space();

@@ -3,15 +3,16 @@ package onsite.interviewer;
 /// Something that the interviewer noted in a message, for the score or for later turns.
 public sealed interface Observation {
     /// They described how they'd solve the exercise. The quote is the description.
-    record Plan(Evidence evidence) implements Observation {}
+    ///
+    /// @param clear false if it only may be a plan, so that the interviewer still asks for one
+    record Plan(Evidence evidence, boolean clear) implements Observation {}
 
     /// @param costs either a time or a space
     record Complexity(Costs costs, Evidence evidence) implements Observation {}
 
     /// They followed their solution through one input.
     ///
-    /// @param input as the examples write it, or one value on each line, or such as `example 1`; empty if it's
-    unclear
+    /// @param input as in the examples, one value per line, or such as `example 1`; may be empty
     /// @param expected the result that they arrived at; may be empty
     record DryRun(String input, String expected, Evidence evidence) implements Observation {}
 

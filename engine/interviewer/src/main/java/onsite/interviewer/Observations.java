@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-/// What the interviewer has noted about one exercise, oldest first.
 import java.util.stream.Stream;
 
+/// What the interviewer has noted about one exercise, oldest first.
 public record Observations(List<Observation> all) {
     public static final Observations NONE = new Observations(List.of());
 
@@ -50,8 +50,8 @@ public record Observations(List<Observation> all) {
 
     /// Whether it adds something, so that nobody has to confirm the same thing twice.
     boolean isNews(Observation observation) {
-        if (observation instanceof Observation.Plan(Evidence evidence)) {
-            return (evidence.counts() || !hasPlanThatCounts()) && !all.contains(observation);
+        if (observation instanceof Observation.Plan plan) {
+            return (plan.evidence().counts() || !hasPlanThatCounts()) && !all.contains(observation);
         }
         if (observation instanceof Observation.Complexity said) {
             return latest(isTime(said))
@@ -91,7 +91,7 @@ public record Observations(List<Observation> all) {
         return !describe(evidence -> !evidence.counts()).isEmpty();
     }
 
-    /// Adds a sentence that asks the candidate to confirm the proposals, unless the interviewer has asked about these.
+    /// Adds a sentence that asks to confirm the proposals, unless the interviewer has asked about these.
     Reply sayBack(Reply reply, Transcript transcript) {
         List<String> open = describe(evidence -> !evidence.counts());
         var topic = new Topic.Instruction(SAID_BACK + String.join(",", open));

@@ -1,11 +1,6 @@
 package onsite.interviewer;
 
 import java.util.ArrayList;
-/// A message about a piece of work, with what it claims.
-///
-/// @param claimed the complexity of the whole solution, as far as it states one
-/// @param plan whether it describes one
-/// @param source of what the rules read in it
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -13,6 +8,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.exercise.text.HumanFormat;
 
+/// A message about a piece of work, with what it claims.
+///
+/// @param claimed the complexity of the whole solution, as far as it states one
+/// @param plan whether it describes one
+/// @param source of what the rules read in it
 public record WorkMessage(CandidateMessage wording, Costs claimed, boolean plan, Evidence.Source source) {
     static final WorkMessage NONE = new WorkMessage(CandidateMessage.of(""), Costs.NONE, false);
 
@@ -82,10 +82,11 @@ public record WorkMessage(CandidateMessage wording, Costs claimed, boolean plan,
     /// What the rules read in it.
     ///
     /// @param isPlan whether it counts as a plan
-    List<Observation> observations(boolean isPlan, Situation now) {
+    /// @param mayBePlan whether to propose it as one, although its wording doesn't show that
+    List<Observation> observations(boolean isPlan, boolean mayBePlan, Situation now) {
         List<Observation> found = new ArrayList<>();
-        if (isPlan) {
-            found.add(new Observation.Plan(evidence(wording.text())));
+        if (isPlan || mayBePlan) {
+            found.add(new Observation.Plan(evidence(wording.text()), isPlan));
         }
         Stream.of(claimed.onlyTime(), claimed.onlySpace())
                 .filter(costs -> !costs.equals(Costs.NONE))

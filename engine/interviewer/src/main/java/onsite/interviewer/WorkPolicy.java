@@ -197,7 +197,7 @@ public final class WorkPolicy implements InterviewPolicy {
                         && adopt(turn).isPresent()
                         && message().explains()
                         && !now.progress().planned());
-        Stream<Observation> proposed = heard.observations(plan, before).stream()
+        Stream<Observation> proposed = heard.observations(plan, !takesNotes && mayBePlan(reply), before).stream()
                 .filter(read -> noted.stream().noneMatch(note -> isAboutTheSame(note, read)));
         List<Observation> observations = Stream.concat(noted.stream(), proposed)
                 .filter(each -> withFriend
@@ -220,6 +220,17 @@ public final class WorkPolicy implements InterviewPolicy {
         boolean isPlan = plan || noted.stream().anyMatch(Observation.Plan.class::isInstance);
         Intent intent = isApproach(isPlan, reply) ? Intent.APPROACH : intent(turn);
         return new TurnResult(new Hearing(message().text(), false, intent, observations), full, failure);
+    }
+
+    /// The rules miss many a plan, so they propose any explanation until they've heard one.
+    private boolean mayBePlan(Reply reply) {
+        return !now.progress().planned()
+                && heard.source() != Evidence.Source.CONFIRMED
+                && message().explains()
+                && message().isSentence()
+                && !message().isTentative()
+                && reply.facts().isEmpty()
+                && heard.dryRun(before).isEmpty();
     }
 
     private static boolean isAboutTheSame(Observation one, Observation other) {

@@ -54,7 +54,7 @@ class WorkPolicyTest {
     private TurnResult say(String text, TurnLoop.Model model) {
         var policy = WorkPolicy.hearing(now(), facts(), WorkMessage.of(CandidateMessage.of(text), now()), false);
         TurnResult turn = new TurnLoop(policy, model).reply();
-        planned |= !turn.heard().all(Observation.Plan.class).isEmpty();
+        planned |= turn.heard().all(Observation.Plan.class).stream().anyMatch(Observation.Plan::clear);
         lines.add(Line.candidate(text).asAside());
         remember(turn.reply());
         return turn;

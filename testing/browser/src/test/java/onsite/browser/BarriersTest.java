@@ -161,6 +161,7 @@ final class BarriersTest {
         try (Visit visit = stage.visit(look).expectRefusals()) {
             Page page = visit.open("/mocks").page();
             page.locator("button[value=behavioral]").click();
+            visit.button("Start the round").click();
             page.waitForURL("**/interview/session/*"); // and for its scripts, which make Enter send
             page.locator("#notes").fill("I work on pricing.");
             page.locator("#notes").press("Enter");

@@ -14,6 +14,7 @@ final class EditorRoomTest {
         try (Visit visit = stage.visit()) {
             Page page = visit.open("/mocks").page();
             page.locator("button[value=squash]").click();
+            visit.button("Start the round").click();
             assertThat(page.locator("#statement-text")).isVisible();
             visit.editor().click();
             page.keyboard().press("Control+End");

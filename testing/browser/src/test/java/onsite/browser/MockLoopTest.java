@@ -79,7 +79,6 @@ final class MockLoopTest {
             page.locator("#submit").click();
             assertThat(page.locator("#runs > details > ul > li")).hasCount(2);
             seeAccepted(page.locator("#runs"));
-            say(page, "O(n) time and O(1) space.");
             assertThat(page.locator("#talk-log .latest")).containsText("One more question");
 
             visit.button("Pause").click();

@@ -212,9 +212,9 @@ final class SpeakingTest {
     void withoutTheModelOnlyALocalVoiceReadsAloud(Stage stage) {
         try (Visit visit = stage.visit()) {
             visit.page().addInitScript(VOICES);
-            Page page = begin(visit);
+            visit.open("/mocks/ready?type=coding");
             assertThat(visit.button("Download 65 MB")).isVisible();
-            visit.button("Not now").click();
+            Page page = begin(visit);
             assertThat(page.locator("#model-offer")).isHidden();
 
             page.getByLabel("Hands-free").check();

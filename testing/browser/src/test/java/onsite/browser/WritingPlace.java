@@ -111,6 +111,7 @@ enum WritingPlace {
     private static String answering(Visit visit) {
         Page page = visit.open("/mocks").page();
         page.locator("button[value=behavioral]").click();
+        visit.button("Start the round").click();
         visit.button("Skip the introduction").click();
         assertThat(page.locator("#notes-help")).containsText("Enter sends");
         return path(page);

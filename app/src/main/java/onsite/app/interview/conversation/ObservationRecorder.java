@@ -9,7 +9,6 @@ import onsite.app.platform.refusal.RefusalException;
 import onsite.app.platform.rounds.RoundObservations;
 import onsite.app.platform.rounds.StoredObservation;
 import onsite.app.platform.rounds.StoredObservation.About;
-/// Turns what the interviewer heard into the form in which a round stores it.
 import onsite.catalog.InputNotation;
 import onsite.catalog.InputNotationException;
 import onsite.exercise.Example;
@@ -18,6 +17,7 @@ import onsite.interviewer.Evidence;
 import onsite.interviewer.Hearing;
 import onsite.interviewer.Observation;
 
+/// Turns what the interviewer heard into the form in which a round stores it.
 record ObservationRecorder(RoundExerciseRequest request) {
     private static final Pattern EXAMPLE = Pattern.compile("example (\\d)");
     private static final int DRY_RUNS_MAX = 10;
@@ -34,8 +34,8 @@ record ObservationRecorder(RoundExerciseRequest request) {
     }
 
     private Optional<StoredObservation> stored(Observation observation) {
-        if (observation instanceof Observation.Plan(Evidence evidence)) {
-            return Optional.of(new StoredObservation(About.APPROACH, "", "", evidence));
+        if (observation instanceof Observation.Plan plan) {
+            return Optional.of(new StoredObservation(About.APPROACH, "", "", plan.evidence()));
         }
         if (observation instanceof Observation.Complexity complexity) {
             return Optional.of(StoredObservation.of(complexity));

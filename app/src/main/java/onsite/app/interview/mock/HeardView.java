@@ -9,11 +9,11 @@ import onsite.app.platform.rounds.RoundObservations;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.rounds.StoredObservation;
 import onsite.app.platform.rounds.StoredObservation.About;
-/// The view model of "What I heard": the interviewer's notes on one exercise.
 import onsite.catalog.InputNotation;
 import onsite.exercise.Problem;
 import onsite.exercise.text.HumanFormat;
 
+/// The view model of "What I heard": the interviewer's notes on one exercise.
 public record HeardView(List<Row> rows, int upTo) {
     /// @param value may be empty
     /// @param quote empty if the candidate used a form

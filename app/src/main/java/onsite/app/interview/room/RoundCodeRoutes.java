@@ -169,7 +169,7 @@ public record RoundCodeRoutes(MockContext mocks) implements Routes {
         }
     }
 
-    /// The inputs that the candidate went through by hand. A proposal is included, because they may still confirm it.
+    /// The inputs that the candidate went through by hand, with proposals that they may still confirm.
     private static List<String> tracedInputs(RoundExerciseState item) {
         if (!item.plan().traced() && !item.submissions().isEmpty()) {
             return List.of(); // only a test before the first submission earns a point

@@ -50,7 +50,7 @@ public record InterviewerReply(
 
     public static InterviewerReply of(TurnResult turn) {
         Reply reply = turn.reply();
-        boolean plan = !turn.heard().all(Observation.Plan.class).isEmpty();
+        boolean plan = turn.heard().all(Observation.Plan.class).stream().anyMatch(Observation.Plan::clear);
         var spoken = new Spoken(reply.move(), reply.topic(), reply.answer(), reply.words(), reply.help(), plan);
         return new InterviewerReply(
                 reply.factNumbers(),

@@ -16,6 +16,7 @@ import onsite.exercise.ExerciseId;
 import onsite.exercise.interview.Grade;
 import onsite.interviewer.Costs;
 import onsite.interviewer.CountedHelp;
+import onsite.interviewer.Evidence;
 import onsite.interviewer.Intent;
 import onsite.interviewer.Move;
 
@@ -146,7 +147,7 @@ public record RoundExerciseState(
         return approaches.stream().filter(each -> reply(each.seq()).observed().isEmpty());
     }
 
-    /// Whether the candidate can still reject an observation. Once it counts and code was judged with it, they can't.
+    /// Whether the candidate can still reject an observation: not if it counts, and a result has followed.
     public boolean mayDismiss(RoundObservations.Entry entry) {
         Stream<Sent> results = entry.noted().about() == About.DRY_RUN ? sent() : submissions.stream();
         return !entry.noted().counts() || results.noneMatch(each -> each.seq() > entry.seq());
@@ -294,7 +295,14 @@ public record RoundExerciseState(
 
     /// Whether the interviewer had heard a plan by then, and not just thinking aloud.
     public boolean hasPlanBefore(int seq) {
-        if (observations.about(About.APPROACH).anyMatch(each -> each.seq() <= seq)) {
+        if (observations
+                .about(About.APPROACH)
+                .filter(each -> each.seq() <= seq)
+                .anyMatch(each -> reply(each.seq())
+                                .spoken()
+                                .filter(InterviewerReply.Spoken::plan)
+                                .isPresent()
+                        || each.noted().evidence().source() == Evidence.Source.CONFIRMED)) {
             return true;
         }
         return unobservedApproaches()

@@ -2,16 +2,16 @@ package onsite.app.platform.rounds;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
-/// An [Observation] about a piece of work, stored with the message that it's about. The components are the stored
-/// fields.
-///
-/// @param value a complexity's notation, or a dry run's input as canonical JSON; empty if that input is unclear
-/// @param detail a complexity as it was said, or a dry run's result; may be empty
 import onsite.exercise.KebabCaseEnum;
 import onsite.interviewer.Costs;
 import onsite.interviewer.Evidence;
 import onsite.interviewer.Observation;
 
+/// An [Observation] about a piece of work, stored with the message that it's about. The components are the stored
+/// fields.
+///
+/// @param value a complexity's notation, or a dry run's input as canonical JSON; empty if that input is unclear
+/// @param detail a complexity as it was said, or a dry run's result; may be empty
 public record StoredObservation(
         About about,
         @JsonInclude(Include.NON_EMPTY) String value,
@@ -33,7 +33,7 @@ public record StoredObservation(
 
     public Observation observation() {
         return switch (about) {
-            case APPROACH -> new Observation.Plan(evidence);
+            case APPROACH -> new Observation.Plan(evidence, true);
             case TIME, SPACE -> new Observation.Complexity(costs(), evidence);
             case DRY_RUN -> new Observation.DryRun(value, detail, evidence);
         };

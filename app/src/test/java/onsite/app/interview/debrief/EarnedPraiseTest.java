@@ -204,6 +204,7 @@ class EarnedPraiseTest {
         for (int take = 0; take < 4; take++) {
             Round round = Round.begin(RoundType.CODING, "problem:subarray-sum");
             post(round.address() + "/ask", Map.of("item", "0", "text", "a map I guess, the usual thing for this one"));
+            post(round.address() + "/confirm", Map.of("item", "0"));
             post(round.address() + "/test", Map.of("item", "0", "input", "[3, 4, 3]\n7", "expected", "2"));
             CLOCK.pass(Duration.ofMinutes(15));
             String code =

@@ -15,10 +15,10 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-/// Two coding rounds as a candidate typed them, with the small models and without a language model.
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+/// Two coding rounds as a candidate typed them, with the small models and without a language model.
 @Tag("slow")
 @Timeout(300)
 class BuiltInLimitsTest {

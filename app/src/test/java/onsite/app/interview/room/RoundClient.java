@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.HashMap;
-/// Plays the candidate of one round over HTTP.
 import java.util.List;
 import java.util.Map;
 import onsite.app.ApiClient;
@@ -13,6 +12,7 @@ import org.jsoup.Jsoup;
 import org.jsoup.nodes.Element;
 import org.jsoup.select.Elements;
 
+/// Plays the candidate of one round over HTTP.
 record RoundClient(ApiClient api, String address) {
     static RoundClient begin(Server server, String path, Map<String, String> fields) throws Exception {
         var api = new ApiClient(server.address());

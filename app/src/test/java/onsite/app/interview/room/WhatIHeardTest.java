@@ -18,10 +18,10 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-/// What a candidate says in a coding round, in any order, and what it earns.
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+/// What a candidate says in a coding round, in any order, and what it earns.
 @Tag("slow")
 @Timeout(240)
 class WhatIHeardTest {
