@@ -22,6 +22,7 @@ import onsite.simulation.design.Architecture;
 import onsite.simulation.design.ArchitectureFile;
 import onsite.simulation.run.Simulation;
 import onsite.simulation.run.SimulationResult;
+import onsite.systemdesign.DiagramShapeExtractor;
 import onsite.systemdesign.imports.DrawingImporter;
 import onsite.systemdesign.imports.DrawingReader;
 import picocli.CommandLine.Command;
@@ -115,6 +116,10 @@ public final class SimulateCommand implements Callable<Integer> {
             imported = DrawingImporter.into(ASSUMED_LOAD, DrawingReader.read(drawing), false);
         } catch (IllegalArgumentException e) {
             throw new BadInputException(file + ": " + e.getMessage(), e);
+        }
+        if (DiagramShapeExtractor.names(imported.text()).isEmpty()) {
+            throw new BadInputException(
+                    (file + ": this drawing only has notes, and no parts. " + imported.notice()).strip());
         }
         if (json) {
             throw new BadInputException(

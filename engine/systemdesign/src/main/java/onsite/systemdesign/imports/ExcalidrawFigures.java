@@ -75,6 +75,14 @@ final class ExcalidrawFigures {
                 .map(this::promote);
     }
 
+    /// A shape with arrows needs a name, so a text beside it will do.
+    void nameIfBlank(ExcalidrawFigure figure) {
+        if (!figure.hasText() && !isContainer(figure)) {
+            nearest(loose, each -> figure.bounds().distanceTo(each.bounds()), ExcalidrawFigures::isCaption)
+                    .ifPresent(caption -> label(figure, caption));
+        }
+    }
+
     private ExcalidrawFigure promote(ExcalidrawElement text) {
         var figure = new ExcalidrawFigure(List.of(text));
         loose.remove(text);

@@ -63,6 +63,7 @@ final class ExcalidrawParser {
         var parser = new ExcalidrawParser(elements(json));
         parser.arrows.forEach(parser::connectArrow);
         parser.connectLines();
+        parser.figures.all().stream().filter(parser::isConnected).forEach(parser.figures::nameIfBlank);
         parser.labelArrows();
         parser.collapseContainers();
         return parser.drawing();
