@@ -44,7 +44,10 @@ export const isTemporary = (status) => [401, 408, 429, 502, 503, 504, 507].inclu
 /** Whether a key belongs to an input method. Safari sends the Enter that confirms a word after the composition has ended. */
 export const isComposing = (event) => event.isComposing || event.keyCode === 229;
 
-/** Fetches a page of this site as text; fails with a sentence that can be shown, and says whether that's `temporary`. */
+/**
+ * Fetches a page of this site as text; fails with a sentence that can be shown, and says whether that's `temporary`.
+ * `init.onHeaders` gets the headers of a successful response.
+ */
 export async function fetchPage(url, init = {}) {
   let response;
   try {
@@ -58,6 +61,7 @@ export async function fetchPage(url, init = {}) {
     const sentence = page.querySelector("main .lead")?.textContent ?? `Onsite returned status ${response.status}. Reload the page and try again.`;
     throw Object.assign(new Error(sentence), { status: response.status, temporary: isTemporary(response.status) });
   }
+  init.onHeaders?.(response.headers);
   return response.text().catch((error) => Promise.reject(error.name === "AbortError" ? error : unreachable(error)));
 }
 

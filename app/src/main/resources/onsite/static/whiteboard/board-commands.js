@@ -38,6 +38,7 @@ export const COMMANDS = {
     root.querySelector("[data-command=expand]")?.setAttribute("aria-pressed", String(root.classList.toggle("expanded")));
     viewport.fit();
   },
+  open: () => byId("board-file").click(),
   async download({ queue }) {
     await queue.run();
     downloadSvg(/** @type {SVGSVGElement} */ (queue.readable.querySelector("svg.canvas")));

@@ -53,4 +53,5 @@ function update(node, model, untouched) {
   for (const { name, value } of model.attributes) if (node.getAttribute(name) !== value) node.setAttribute(name, value);
   morph(node, model, untouched);
   if (isField(node) && node.value !== wantedValue) node.value = wantedValue;
+  if (node instanceof HTMLInputElement) node.checked = node.defaultChecked;
 }

@@ -4,8 +4,17 @@ import { isField, morph } from "./board-dom.js";
 
 /** @typedef {import("./board-sync.js").Edit} Edit */
 
-/** @type {(form: HTMLFormElement, button?: HTMLElement | null) => Edit} */
-const fieldsOf = (form, button) => Object.fromEntries([...new FormData(form, button)].map(([name, value]) => [name, String(value)]));
+/**
+ * @param {HTMLFormElement} form
+ * @param {HTMLElement | null} [button]
+ * @returns {Edit}
+ */
+function fieldsOf(form, button) {
+  const data = new FormData(form, button);
+  const fields = Object.fromEntries([...data].map(([name, value]) => [name, String(value)]));
+  // The checkboxes for request types share their name.
+  return data.has("for") ? { ...fields, for: data.getAll("for").map(String) } : fields;
+}
 
 /**
  * @param {Element} field

@@ -3,7 +3,10 @@ import { isTyping } from "../page.js";
 import { copySelection, paste } from "./board-clipboard.js";
 import { COMMANDS } from "./board-commands.js";
 import { addNext, editText, pickArrowEnd, removeSelection, savePositions } from "./board-edits.js";
+import { importFile, importText } from "./board-import.js";
+import { looksLikeDrawing } from "./board-import-text.js";
 import { boxOf, canCall, idOf, isShape, itemAt } from "./board-scene.js";
+import { shortcutKey } from "./board-shortcut.js";
 
 /** @type {Record<string, number[]>} */
 const DIRECTIONS = { ArrowRight: [1, 0], ArrowLeft: [-1, 0], ArrowDown: [0, 1], ArrowUp: [0, -1] };
@@ -18,6 +21,8 @@ export class KeyInput {
   #isCollecting = false;
   /** @type {import("./board-clipboard.js").Copy | undefined} */
   #copied;
+  /** Whether nothing can have reached the system's clipboard since the board's own copy. */
+  #isCopyLatest = false;
 
   /** @param {import("./board-state.js").Board} board */
   constructor(board) {
@@ -25,6 +30,8 @@ export class KeyInput {
     document.addEventListener("keydown", (event) => this.#down(event), true);
     document.addEventListener("keyup", () => this.#release());
     addEventListener("blur", () => this.#release());
+    for (const type of ["blur", "copy", "cut"]) addEventListener(type, () => (this.#isCopyLatest = false));
+    document.addEventListener("paste", (event) => this.#paste(event));
     board.stage.addEventListener("pointerdown", () => (this.#isCollecting = false));
     board.stage.addEventListener("focusin", ({ target }) => this.#follow(itemAt(target)));
   }
@@ -40,17 +47,38 @@ export class KeyInput {
     else if (!this.#isCollecting) board.select([idOf(item)]);
   }
 
+  /** @param {Element} target */
+  #isPointedAt(target) {
+    return target.matches("body, main") && this.board.root.matches(":hover");
+  }
+
+  /** @param {ClipboardEvent} event */
+  #paste(event) {
+    const { board } = this;
+    // The event's own target follows the text selection, and not the focus.
+    const target = document.activeElement ?? document.body;
+    if (!(board.root.contains(target) || this.#isPointedAt(target)) || target.closest("dialog") || isTyping(target)) return;
+    event.preventDefault();
+    const text = event.clipboardData?.getData("text/plain") ?? "";
+    const file = event.clipboardData?.files[0];
+    if (looksLikeDrawing(text)) importText(board, text);
+    else if (file) importFile(board, file);
+    else if (this.#copied) paste(board, this.#copied);
+    else if (text.trim()) importText(board, text);
+  }
+
   /** @param {KeyboardEvent} event */
   #down(event) {
     const { board } = this;
     const target = /** @type {Element} */ (event.target);
-    const isPointedAt = target.matches("body, main") && board.root.matches(":hover");
+    const isPointedAt = this.#isPointedAt(target);
     if (!(board.root.contains(target) || isPointedAt) || target.closest("dialog") || event.altKey) return;
     if (event.key === "Escape" && board.inspector.panel.contains(target)) return board.focus();
     const hasModifier = event.ctrlKey || event.metaKey;
     if (isTyping(target) && !(hasModifier && target.matches("select"))) return;
     if (target.matches("button") && ["Enter", " "].includes(event.key)) return;
-    const action = hasModifier ? this.#chord(event) : this.#plain(event);
+    const key = shortcutKey(event);
+    const action = hasModifier ? this.#chord(key, event) : this.#plain(key, event);
     if (!action) return;
     event.preventDefault();
     if (!DIRECTIONS[event.key]) this.#saveNudged();
@@ -58,8 +86,11 @@ export class KeyInput {
     action();
   }
 
-  /** @param {KeyboardEvent} event */
-  #chord({ key, shiftKey }) {
+  /**
+   * @param {string} key
+   * @param {KeyboardEvent} event
+   */
+  #chord(key, { shiftKey }) {
     const { board } = this;
     const isOnText = !board.stage.matches(":focus-within") && getSelection()?.type === "Range";
     const canCopy = board.selection.length > 0 && !isOnText;
@@ -75,7 +106,7 @@ export class KeyInput {
       case "x":
         return canCopy ? () => this.#cut() : undefined;
       case "v":
-        return () => paste(board, this.#copied);
+        return this.#isCopyLatest ? () => paste(board, this.#copied) : undefined; // or else the browser sends a paste event
       case "d":
         return () => paste(board, copySelection(board));
       default:
@@ -85,6 +116,7 @@ export class KeyInput {
 
   #copy() {
     this.#copied = copySelection(this.board) ?? this.#copied;
+    this.#isCopyLatest = this.#copied !== undefined;
   }
 
   #cut() {
@@ -92,8 +124,11 @@ export class KeyInput {
     removeSelection(this.board);
   }
 
-  /** @param {KeyboardEvent} event */
-  #plain({ key, shiftKey, target }) {
+  /**
+   * @param {string} key
+   * @param {KeyboardEvent} event
+   */
+  #plain(key, { shiftKey, target }) {
     const { board } = this;
     const item = itemAt(target) ?? board.single();
     const tool = board.toolButtons.find((button) => button.getAttribute("aria-keyshortcuts")?.split(" ").includes(key.toUpperCase()));

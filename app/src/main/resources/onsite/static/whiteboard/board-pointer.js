@@ -1,4 +1,5 @@
 // Tells clicks, double clicks, drags and pinches on the whiteboard apart, for a mouse, a pen and fingers.
+// A click on a part or the clients also dispatches `board-part` on the document, with the name in `detail.name`.
 import { isTyping } from "../page.js";
 import { addAt, editText, pickArrowEnd } from "./board-edits.js";
 import { between, distance } from "./board-geometry.js";
@@ -122,6 +123,7 @@ export class PointerInput {
       this.#lastClick = event;
       board.select(item ? [idOf(item)] : []);
       board.focus();
+      if (item && canCall(item)) document.dispatchEvent(new CustomEvent("board-part", { bubbles: true, detail: { name: idOf(item) } }));
     }
   }
 

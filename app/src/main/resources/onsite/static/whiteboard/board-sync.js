@@ -1,7 +1,7 @@
 // Has the server apply the whiteboard's edits: in order, one at a time, and again while it's unavailable. The server only
 // returns the new text, so an edit that's sent twice applies once. Saving that text is the source's job.
 import { parsePage } from "../shared/dom.js";
-import { postForm } from "../shared/requests.js";
+import { fetchPage } from "../shared/requests.js";
 
 /** @typedef {Record<string, string | number | (string | number)[]>} Edit the fields that DiagramFormEdits reads */
 /**
@@ -123,7 +123,7 @@ export class EditQueue {
     for (const [name, values] of Object.entries({ ...fields, ...edit })) {
       for (const value of [values].flat()) body.append(name, String(value));
     }
-    const html = await this.#deliver(body);
+    const { html, notice } = await this.#deliver(body);
     const whiteboard = parsePage(html).getElementById("whiteboard");
     if (!whiteboard) throw new Error("This page is out of date. Reload it to continue.");
     if (whiteboard.dataset.version !== this.whiteboard.dataset.version) onChange(html);
@@ -132,15 +132,19 @@ export class EditQueue {
     this.shownText = edit.what === "text" ? text : (whiteboard.dataset.text ?? "");
     if (source.text() !== text) return false;
     write(this.shownText);
+    if (notice) this.listener.onNotice(notice);
     return true;
   }
 
   /** @param {URLSearchParams} body */
   async #deliver(body) {
+    let notice = "";
+    const onHeaders = (/** @type {Headers} */ headers) => (notice = decodeURIComponent(headers.get("Onsite-Notice") ?? ""));
     try {
       for (;;) {
         try {
-          return await postForm(this.host.url, body);
+          const html = await fetchPage(this.host.url, { method: "POST", body, onHeaders });
+          return { html, notice };
         } catch (error) {
           const { temporary, status, message } = /** @type {Error & {temporary?: boolean, status?: number}} */ (error);
           if (!temporary) throw error;

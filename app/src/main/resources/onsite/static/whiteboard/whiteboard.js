@@ -7,8 +7,10 @@
 import { COMMANDS } from "./board-commands.js";
 import { keepUnappliedEdits } from "./board-drafts.js";
 import { hasDraft } from "./board-field.js";
+import { acceptFiles } from "./board-import.js";
 import { KeyInput } from "./board-keys.js";
 import { PointerInput } from "./board-pointer.js";
+import { showRoutes } from "./board-route.js";
 import { Board } from "./board-state.js";
 
 const TYPING_PAUSE = 400;
@@ -18,6 +20,8 @@ export function openWhiteboard(host) {
   const board = new Board(host);
   new PointerInput(board);
   new KeyInput(board);
+  acceptFiles(board);
+  showRoutes(board);
   for (const button of board.root.querySelectorAll("button")) {
     const { tool, command } = button.dataset;
     button.addEventListener("click", (event) => {

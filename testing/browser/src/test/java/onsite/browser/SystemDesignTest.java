@@ -107,7 +107,7 @@ final class SystemDesignTest {
         board.press("c", "Shift+Tab", "Enter").saved();
         assertThat(board.arrow("workers", "cache")).isFocused();
         board.arrow("service", "workers").focus();
-        board.setting("for").selectOption("post");
+        page.locator("#editing [name=for][value=post]").check();
         assertThat(page.locator(".needs .good")).hasCount(3);
         assertThat(page.locator("#cost")).hasText(String.format(Locale.ROOT, "$%,d a month", 10_850 * size));
         assertThat(page.locator("#drawing")).hasValue(Pattern.compile("machines: " + 14 * size + "[\\s\\S]*for: post"));

@@ -49,11 +49,14 @@ record SimulatorRoutes(AppContext app, SerialTaskRunner simulations) implements 
     /// Enough visits for a steady-state run.
     private static final double VISITS_ENOUGH = 2e6;
 
-    private static final String FIRST = """
+    private static final String LOAD = """
             load: {rate: 5000/s}
             objective: {p99: 50ms, errors: 0.1%}
             budget: $4000
             run: {warmup: 2s, duration: 20s}
+            """;
+
+    private static final String FIRST = LOAD + """
             entry: balancer
             components:
               balancer:
@@ -110,7 +113,8 @@ record SimulatorRoutes(AppContext app, SerialTaskRunner simulations) implements 
         String action = DiagramFormEdits.text(context, "do");
         String text = DiagramFormEdits.text(context, action.equals("apply") ? "advised" : "text");
         if (context.formParam("what") != null) {
-            text = DiagramFormEdits.change(context, text, false).text();
+            text = DiagramFormEdits.change(context, replacesExample(context, text) ? LOAD : text, false)
+                    .text();
         }
         try {
             text = action.equals("add")
@@ -124,6 +128,12 @@ record SimulatorRoutes(AppContext app, SerialTaskRunner simulations) implements 
             // The text isn't YAML, and the page says where.
         }
         show(context, sheet(context, Objects.requireNonNullElse(context.formParam("example"), SENT)), text, action);
+    }
+
+    /// An imported drawing takes the place of the first design, unless somebody has changed that.
+    private static boolean replacesExample(Context context, String text) {
+        return "import".equals(context.formParam("what"))
+                && DiagramLayout.without(text).strip().equals(FIRST.strip());
     }
 
     private void show(Context context, SimulatorView.Sheet sheet, String text, String action) {

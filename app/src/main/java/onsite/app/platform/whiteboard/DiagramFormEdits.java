@@ -1,13 +1,17 @@
 package onsite.app.platform.whiteboard;
 
 import io.javalin.http.Context;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import onsite.app.platform.drawing.CanvasInsertion;
 import onsite.app.platform.drawing.CanvasSpacing;
 import onsite.app.platform.drawing.DesignCanvas;
 import onsite.app.platform.refusal.Refusals;
@@ -28,10 +32,16 @@ import onsite.systemdesign.DiagramShapeExtractor.Shape;
 import onsite.systemdesign.PaletteComponent;
 import onsite.systemdesign.PartSettings;
 import onsite.systemdesign.PartType;
+import onsite.systemdesign.imports.DrawingImporter;
+import onsite.systemdesign.imports.DrawingReader;
+import onsite.systemdesign.imports.ImportedDrawing;
 
 /// Applies one of the whiteboard's edits to a design's YAML. The field `what` names the edit, and `at` its subject.
 public final class DiagramFormEdits {
     private static final int TEXT_MAX = 40_000;
+
+    /// The response header with a sentence for the board to show, percent-encoded.
+    private static final String NOTICE = "Onsite-Notice";
 
     private final Context context;
     private final PartSettings settings;
@@ -129,6 +139,7 @@ public final class DiagramFormEdits {
             case "create" -> create(text);
             case "note" -> new Edited(note(text, at), at);
             case "paste" -> new Edited(paste(text), "");
+            case "import" -> importDrawing(text);
             case "move" -> move(text);
             case "tidy" -> tidy(text);
             case "remove" -> new Edited(remove(text), "");
@@ -178,6 +189,21 @@ public final class DiagramFormEdits {
             }
         });
         return withEntry(DiagramCopier.paste(text, source, ids), text);
+    }
+
+    /// Adds the Excalidraw or Mermaid text in `drawing`, on a board of `x` by `y` pixels.
+    private Edited importDrawing(String text) {
+        ImportedDrawing drawing = DrawingReader.read(Objects.requireNonNullElse(context.formParam("drawing"), ""));
+        DrawingImporter.Result imported = DrawingImporter.into(text, drawing, settings.isSketch());
+        if (imported.text().length() > TEXT_MAX || DesignCanvas.isTooLarge(imported.text())) {
+            throw new IllegalArgumentException(
+                    "This drawing doesn't fit on the board. Copy only the part that you need.");
+        }
+        positions.putAll(CanvasInsertion.of(imported, positions, position().orElse(new Position(1, 1))));
+        context.header(
+                NOTICE,
+                URLEncoder.encode(imported.notice(), StandardCharsets.UTF_8).replace("+", "%20"));
+        return new Edited(imported.text(), "");
     }
 
     private Edited move(String text) {
@@ -306,6 +332,12 @@ public final class DiagramFormEdits {
 
     /// A time without a unit is in milliseconds, unless it's so small that it may be seconds.
     private String callSetting(String key) {
+        if (key.equals("for")) {
+            // A checkbox for each request type, or one field with commas.
+            String types = String.join(", ", context.formParams(key)).strip();
+            checkLength(types);
+            return types;
+        }
         String value = field(key);
         return (key.equals("timeout") || key.equals("backoff")) && value.matches("\\d{2,}") ? value + "ms" : value;
     }

@@ -1,11 +1,9 @@
 package onsite.app.platform.whiteboard;
 
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import onsite.app.platform.drawing.CanvasFigure;
@@ -150,17 +148,14 @@ public record WhiteboardView(
                 .toList();
     }
 
-    /// The options for a call's request types: one, or all but one.
-    public List<String> choices(Arrow call) {
-        Set<String> choices = new LinkedHashSet<>(requestTypes);
-        for (String without : requestTypes.reversed()) {
-            choices.add(String.join(
-                    ", ",
-                    requestTypes.stream().filter(it -> !it.equals(without)).toList()));
-        }
-        choices.add(call.setting("for"));
-        choices.remove("");
-        return List.copyOf(choices);
+    /// The request types that a call could be for, and whether it's limited to each. None is set if it's for all.
+    public Map<String, Boolean> choices(Arrow call) {
+        Map<String, Boolean> choices = new LinkedHashMap<>();
+        requestTypes.forEach(type -> choices.put(type, false));
+        Stream.of(call.setting("for").split(", ", -1))
+                .filter(type -> !type.isEmpty())
+                .forEach(type -> choices.put(type, true));
+        return choices;
     }
 
     /// The part that each request type enters at, or an empty string. The empty type stands for the default.

@@ -9,14 +9,14 @@
   <label>Label
     <input type="text" name="label" value="${call.setting("label")}" placeholder="none" size="14">
   </label>
-  <label>For
-    <select name="for">
-      <option value="">every request</option>
-      @for(String types : view.choices(call))
-      <option value="${types}" selected="${types.equals(call.setting("for"))}">${types}</option>
-      @endfor
-    </select>
-  </label>
+  @if(!view.choices(call).isEmpty())
+  <fieldset>
+    <legend>For all requests, or only</legend>
+    @for(var type : view.choices(call).entrySet())
+    <label><input type="checkbox" name="for" value="${type.getKey()}" checked="${type.getValue()}">${type.getKey()}</label>
+    @endfor
+  </fieldset>
+  @endif
   <label>Share
     <input type="text" name="share" value="${call.setting("share")}" placeholder="100%" size="6">
   </label>

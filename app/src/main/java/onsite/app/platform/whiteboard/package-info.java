@@ -5,7 +5,7 @@
 ///
 /// [DiagramFormEdits] applies an edit. `whiteboard.jte` shows the board, and `whiteboard.js` turns gestures into
 /// edits. [SettingValidator] checks what people type into the settings. Nothing here stores the YAML: the page saves it
-/// as a draft.
+/// as a draft. One edit imports a drawing, which `onsite.systemdesign.imports` reads.
 @NullMarked
 package onsite.app.platform.whiteboard;
 
