@@ -46,10 +46,11 @@ final class HintContractTest extends ExerciseContract {
 
         // A round hides them, and records those that are opened again.
         SessionId round = startRound(type.round, exercise);
-        assertThat(hintsShown(exercise)).isEmpty();
+        assertThat(Jsoup.parse(page(exercise)).text()).doesNotContain(first.getFirst());
         post(hint(exercise, 0));
         post(hint(exercise, 0));
-        assertThat(hintsShown(exercise)).isEqualTo(first);
+        // In the other rounds, the interviewer gives the hints, so the editor lists none.
+        assertThat(hintsShown(exercise)).isEqualTo(type == ContractType.PROBLEM ? first : List.of());
         assertThat(server.store().journal().hints().steps(HintLog.name(exercise)))
                 .hasSize(3);
 

@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 final class SolutionLockContractTest extends ExerciseContract {
     private static final String LOCKED = "You can read the solution when your mock round is over.";
     private static final String SOLVED = "Solved</span>";
+    private static final String UNREAD = ", for the code alone";
     private static final String NO_VOTE = "Not enough to tell";
 
     @ParameterizedTest
@@ -131,8 +132,8 @@ final class SolutionLockContractTest extends ExerciseContract {
     private static String earned(ContractType type) {
         return switch (type) {
             case PROBLEM -> "\\d+ of 20: .+";
-            case LEVELS, INTEGRATION -> "20 of 20: Strong yes";
-            default -> "Yes";
+            case LEVELS, INTEGRATION -> "20 of 20: Strong yes" + UNREAD;
+            default -> "Yes" + UNREAD;
         };
     }
 
@@ -140,8 +141,8 @@ final class SolutionLockContractTest extends ExerciseContract {
     private static String copied(ContractType type) {
         return switch (type) {
             case PROBLEM -> NO_VOTE;
-            case LEVELS, INTEGRATION -> "18 of 20: No";
-            default -> "No";
+            case LEVELS, INTEGRATION -> "18 of 20: No" + UNREAD;
+            default -> "No" + UNREAD;
         };
     }
 
@@ -183,6 +184,10 @@ final class SolutionLockContractTest extends ExerciseContract {
         if (exercise.is(ExerciseId.PROBLEM)) {
             var body = JsonNodeFactory.instance.objectNode().put("item", 0).put("submission", accepted.text());
             rounds().append(round, Kind.SUBMITTED, body, clock.instant());
+        } else if (exercise.is("squash")) {
+            String cause =
+                    "The filter compared the month with the whole date, so I compare the prefix, and a test lists one month.";
+            post(address(round) + "/ask", Map.of("item", "0", "text", cause));
         }
     }
 

@@ -59,11 +59,11 @@ class ResultStoreTest {
             finishAccepted(store);
             RoundResult first = result(store, TODAY);
             assertThat(first.vote()).contains(Grade.YES);
-            assertThat(result(store, LATER)).isEqualTo(first);
+            assertKeeps(first, result(store, LATER));
 
             add(store, new MockEvent.Graded(Map.of("code", Grade.NO), "interviewer", Optional.empty()), END);
 
-            assertThat(result(store, LATER)).isEqualTo(first);
+            assertKeeps(first, result(store, LATER));
         }
     }
 
@@ -229,5 +229,10 @@ class ResultStoreTest {
                 journal, TestContent.all().catalog(), List::of, _ -> Optional.empty(), _ -> rule, clock);
         RoundState round = RoundState.of(journal.sessions().of(ROUND)).orElseThrow();
         return new RoundResults(journal, scorer, Map.of(), clock).of(round);
+    }
+
+    /// What the words add follows the reading, so it isn't stored.
+    private static void assertKeeps(RoundResult first, RoundResult later) {
+        assertThat(later).usingRecursiveComparison().ignoringFields("wordsVote").isEqualTo(first);
     }
 }
