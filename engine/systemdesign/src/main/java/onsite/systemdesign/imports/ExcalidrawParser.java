@@ -117,14 +117,14 @@ final class ExcalidrawParser {
 
     /// In a sequence diagram, the arrows end on long vertical lines, and not on boxes.
     private boolean isLifeline(ExcalidrawElement line) {
-        Bounds bounds = line.bounds();
         return line.is("line")
-                && bounds.height() > 20 * bounds.width()
-                && arrows.stream()
-                        .filter(arrow -> !used.contains(arrow.id()))
-                        .flatMap(arrow -> Stream.of(
-                                arrow.points().getFirst(), arrow.points().getLast()))
-                        .anyMatch(end -> bounds.distanceTo(end) < LIFELINE_REACH);
+                && line.bounds().height() > 20 * line.bounds().width()
+                && arrows.stream().anyMatch(arrow -> !used.contains(arrow.id()) && endsOn(arrow, line));
+    }
+
+    private static boolean endsOn(ExcalidrawElement arrow, ExcalidrawElement line) {
+        return Stream.of(arrow.points().getFirst(), arrow.points().getLast())
+                .anyMatch(end -> line.bounds().distanceTo(end) < LIFELINE_REACH);
     }
 
     private void connect(ExcalidrawElement arrow, Optional<ExcalidrawFigure> start, Optional<ExcalidrawFigure> end) {
@@ -232,7 +232,11 @@ final class ExcalidrawParser {
 
     private List<String> skipped(List<ExcalidrawElement> unread) {
         List<String> skipped = new ArrayList<>();
-        if (unread.stream().filter(this::isLifeline).count() > 1) {
+        List<ExcalidrawElement> lifelines =
+                unread.stream().filter(this::isLifeline).toList();
+        if (arrows.stream()
+                .anyMatch(arrow ->
+                        lifelines.stream().filter(line -> endsOn(arrow, line)).count() > 1)) {
             skipped.add("a sequence diagram");
         }
         skipped.addAll(ImportedDrawing.counted(
