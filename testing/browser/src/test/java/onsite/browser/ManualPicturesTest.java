@@ -194,9 +194,8 @@ final class ManualPicturesTest {
                 "#own-question",
                 "I'll use two pointers, one to read and one to write. That's O(n) time and O(1) space.");
         say(page, "#own-question", "The array is sorted, so duplicates are next to each other.");
-        visit.expectRefusals(); // Submit asks for a test first, and opens the form for it
-        page.locator("#submit").click();
-        assertThat(page.locator("#trouble")).containsText("add a test");
+        visit.button("That's right").click();
+        page.locator("#tests summary").click();
         Locator test = page.locator("#own-tests form");
         test.locator("textarea").fill(test.locator("#test-format pre").textContent());
         test.locator("input[name=expected]").fill("as in the example");

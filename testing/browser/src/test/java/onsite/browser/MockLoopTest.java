@@ -30,13 +30,12 @@ final class MockLoopTest {
         assertThat(page.locator("form[data-busy]")).hasCount(0);
     }
 
-    /// Explains an approach and adds a test, so that code can run.
+    /// Explains an approach, and adds a test.
     private static void prepare(Page page) {
         assertThat(page.locator(".cm-content")).isVisible();
         say(page, "Brute force first, then a map of what was seen. That's O(n) time and space.");
         say(page, "Every earlier value is in the map.");
-        page.locator("#submit").click();
-        assertThat(page.locator("#trouble")).containsText("add a test with the answer you expect");
+        page.locator("#tests summary").click();
         Locator test = page.locator("#own-tests form");
         test.locator("textarea").fill(test.locator("#test-format pre").textContent());
         test.locator("input[name=expected]").fill("as in the example");
@@ -69,6 +68,9 @@ final class MockLoopTest {
             assertThat(page.locator(".road li[aria-current=step]")).containsText("Think");
 
             prepare(page);
+            assertThat(page.locator("#heard")).containsText("Time: O(n)");
+            visit.button("That's right").click();
+            assertThat(page.locator("#heard [data-proposed]")).hasCount(0);
             assertThat(page.locator(".road li[aria-current=step]")).containsText("code");
             visit.write("Java", Onsite.submission("remove-duplicates-sorted", "accepted", "java"));
             assertThat(page.locator("#saved")).hasText("Saved");
@@ -100,7 +102,7 @@ final class MockLoopTest {
             assertThat(page.locator("#weakest")).containsText("You only tested an example");
             assertThat(page.locator(".scores")).containsText("You asked about the problem first.");
             page.locator("#conversation summary").click();
-            assertThat(page.locator("#conversation")).containsText("O(1) space");
+            assertThat(page.locator("#conversation")).containsText("O(n) time and space");
             page.locator("#own-grades summary").click();
             grade(page.locator("#own-grades form"), "no");
             assertThat(page.locator("#guessed")).containsText("Your own grade: no.");

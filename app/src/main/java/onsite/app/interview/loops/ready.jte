@@ -8,7 +8,7 @@
       eyebrow = "Ready?",
       note = view.length().label(),
       title = view.menu().map(entry -> entry.label()).orElse(view.countsAs().label()),
-      text = "The clock starts when you do. You'll see the question then, and you can pause at any time.",
+      text = "Once you start, you'll see the question, and the clock will run.",
       sketch = ExerciseThumbnail.named("mock"),
       actions = @`
         <form method="post" action="/mocks/single"><button class="primary big" name="type" value="${view.id()}">Start the round</button></form>

@@ -16,7 +16,7 @@
         @if(!row.remark().isEmpty())<p class="hint-line">${row.remark()}</p>@endif
         @if(row.mayChange())
         <details open="${!row.entry().noted().isComplete()}">
-          <summary aria-label="Correct: ${row.label()}">Correct</summary>
+          <summary aria-label="Edit: ${row.label()}">Edit</summary>
           <form method="post" action="${view.address()}/${row.about() == About.DRY_RUN ? "test" : "approach"}" class="stack" data-parts="${parts}" data-focus="own-question">
             <input type="hidden" name="item" value="${view.round().item()}">
             @if(row.about() == About.APPROACH)

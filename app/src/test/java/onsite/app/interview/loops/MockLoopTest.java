@@ -334,10 +334,10 @@ class MockLoopTest {
         }
 
         assertThat(get(session).body())
-                .contains("That passes all the tests.")
-                .doesNotContain("this round gets no vote", "One more question");
+                .contains("That passes all the tests.", "One more question")
+                .doesNotContain("this round gets no vote", "time and space complexity");
         form(session + "/complexity", costs);
-        assertThat(get(session).body()).contains("One more question");
+        assertThat(get(session).body()).containsOnlyOnce("One more question");
         form(session + "/end", Map.of());
         assertThat(get(session).body()).contains("Would they hire you?");
         form(session + "/predict", Map.of("guess", "yes"));

@@ -449,4 +449,28 @@ class McpTest {
         assertThat(error("tutor", Map.of("exercise", "no such thing", "words", "Why?")))
                 .contains("no exercise");
     }
+
+    @Test
+    void notesAreConfirmedWithTheTranscript() throws Exception {
+        String opening = call("start_round", Map.of("kind", "coding"));
+        Round round = Round.of(opening);
+        String plan = "I'd sort the values, and compare each with the next. That's O(n log n) time.";
+        var note = Map.of("about", "approach", "value", "Sort the values, and compare.", "quote", "sort the values");
+        call("say", Map.of("round", round.id(), "words", plan, "turn", Map.of("say", "", "heard", List.of(note))));
+        call("submit_reading", round.reading(ScriptedReader.CONVINCED.reply(round.end())));
+
+        assertThat(opening).contains("LISTEN_ID", "- dry-run:");
+        assertThat(Jsoup.parse(api.get("/read/round/" + round.id()).body())
+                        .select("#noted li")
+                        .eachText())
+                .contains("Approach sort the values");
+    }
+
+    @Test
+    void anAppThatAlsoAsksForTheNextQuestionMovesOnOnce() {
+        Round round = Round.of(call("start_round", Map.of("company", "meta", "seed", 7)));
+
+        assertThat(round.say("Let's move on to the next problem.")).contains("question 2 of");
+        assertThat(round.act("next_question", Map.of())).contains("question 2 of");
+    }
 }

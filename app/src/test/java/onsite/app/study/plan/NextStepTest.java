@@ -205,7 +205,7 @@ class NextStepTest {
                 "design", "[name=level]",
                 "questions", "[role=timer]",
                 "review", ".card-face",
-                "mocks", "form[action=/mocks/single]"));
+                "mocks", "form[action=/mocks/ready]"));
         tools.put("squash", "#submit");
         tools.put("integration", "#submit");
         tools.put("sql", "#submit");

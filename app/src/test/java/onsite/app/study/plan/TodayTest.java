@@ -165,7 +165,7 @@ class TodayTest {
         while (!list().getFirst().startsWith("Mock round")) {
             clock.pass(Duration.ofDays(1));
         }
-        assertThat(today().select("form").eachAttr("action")).contains("/mocks/single");
+        assertThat(today().select("form").eachAttr("action")).contains("/mocks/ready");
         assertThat(today().select("button").eachText()).contains("Mark as done");
 
         api.form("/today/finished", Map.of());
