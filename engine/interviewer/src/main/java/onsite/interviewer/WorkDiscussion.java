@@ -50,7 +50,8 @@ record WorkDiscussion(Situation now) {
             return Reply.of(Move.REVIEW, "Tell me how it works.");
         }
         Optional<Reply> complexity = brief.complexity()
-                .filter(_ -> !transcript.has(Move.ASK_FINAL_COMPLEXITY) && !transcript.has(Move.FOLLOW_UP))
+                .filter(_ -> !transcript.has(Move.ASK_FINAL_COMPLEXITY))
+                .filter(_ -> now.progress().time().isEmpty() || !transcript.has(Move.FOLLOW_UP))
                 .flatMap(this::askForComplexity);
         if (complexity.isPresent()) {
             return complexity.get();

@@ -174,7 +174,8 @@ final class RoundNarration {
         var then = new Situation(
                 brief,
                 before,
-                new Situation.Progress(planned, planned, item.statedBefore(judged.seq()), true, true, true, false),
+                new Situation.Progress(
+                        planned, planned, item.observations().costsBefore(judged.seq()), true, true, true, false),
                 Duration.ofMinutes(item.plan().minutes()).minus(item.at(judged.seq())),
                 round.hasAnother(item),
                 Situation.Draft.of(

@@ -216,16 +216,11 @@ public record RoundExerciseState(
 
     /// The most recently stated time, and the most recently stated space, even if they're only proposed.
     public Costs stated() {
-        return statedBefore(Integer.MAX_VALUE);
-    }
-
-    /// The same, as of an event.
-    public Costs statedBefore(int seq) {
         var claims = new TreeMap<Integer, Costs>();
         unobservedApproaches().forEach(each -> claims.put(each.seq(), each.costs()));
         observations.all().forEach(each -> claims.merge(each.seq(), each.noted().costs(), Costs::updatedBy));
         complexity.ifPresent(costs -> claims.put(complexitySeq, costs));
-        return claims.headMap(seq).values().stream().reduce(Costs.NONE, Costs::updatedBy);
+        return claims.values().stream().reduce(Costs.NONE, Costs::updatedBy);
     }
 
     /// The sequence numbers of the replies whose help counts like a hint, in order.

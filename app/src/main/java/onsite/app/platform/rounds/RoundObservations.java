@@ -1,5 +1,6 @@
 package onsite.app.platform.rounds;
 
+import onsite.interviewer.Costs;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -56,6 +57,14 @@ public record RoundObservations(List<Entry> all, List<StoredObservation> dismiss
 
     public Stream<Entry> about(StoredObservation.About about) {
         return all.stream().filter(each -> each.noted().about() == about);
+    }
+
+    /// The latest time and the latest space before an event, even if they're only proposed.
+    public Costs costsBefore(int seq) {
+        return all.stream()
+                .filter(each -> each.seq() < seq)
+                .map(each -> each.noted().costs())
+                .reduce(Costs.NONE, Costs::updatedBy);
     }
 
     /// Those that may earn or cost points.

@@ -30,9 +30,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 class KeptRequestsTest {
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /// Refusals that were lifted on purpose, and today's answer. A judgement no longer needs a `version`.
-    private static final Map<String, String> ACCEPTED_SINCE =
-            Map.of("/api/v1/judgements 422 application/problem+json", "200 text/event-stream");
+    /// Refusals that were lifted on purpose, and today's answer. A judgement no longer needs a `version`,
+    /// and a round's code no longer needs an approach and a test.
+    private static final Map<String, String> ACCEPTED_SINCE = Map.of(
+            "/api/v1/judgements 422 application/problem+json",
+            "200 text/event-stream",
+            "/interview/session/ID/run 409 application/problem+json",
+            "202 application/json",
+            "/interview/session/ID/submit 409 application/problem+json",
+            "202 application/json");
 
     @TempDir
     private Path temp;
@@ -81,8 +87,9 @@ class KeptRequestsTest {
     /// @param before such as `200 application/json {}` or `303 /plan`
     private static List<String> lost(ApiClient api, String request, String before) throws Exception {
         String[] asked = request.split(" ", 3);
+        String route = asked[1].replaceFirst("^/interview/session/\\w+", "/interview/session/ID");
         String[] answered =
-                ACCEPTED_SINCE.getOrDefault(asked[1] + " " + before, before).split(" ", 3);
+                ACCEPTED_SINCE.getOrDefault(route + " " + before, before).split(" ", 3);
         HttpResponse<String> now = send(api, asked[0], asked[1], asked.length > 2 ? asked[2] : "");
         int status = Integer.parseInt(answered[0]);
         if (status < 300 && now.statusCode() / 100 == 3) {
