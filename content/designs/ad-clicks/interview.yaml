@@ -15,9 +15,11 @@ scale:
 varies: [clicks, crowd]
 parts: [{kind: service, takes: 1}, {kind: worker, takes: 1}, {kind: cache, takes: 0.05}, {kind: index, takes: 5}]
 
+given: [ads and their links, advertisers]
 requests:
   - id: report
     rate: reports
+    readsFrom: [click]
     needs:
       - says: An advertiser reads the counts
         path: [service, database or index]

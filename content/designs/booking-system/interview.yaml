@@ -15,9 +15,11 @@ scale:
 varies: [views]
 parts: [{kind: database, takes: 10}, {kind: memory, hits: 0.2}, {kind: external, takes: 250, effect: charges a card}]
 
+given: [listings, users]
 requests:
   - id: calendar
     rate: reads
+    readsFrom: [book]
     needs:
       - says: A calendar view reads which nights are free
         path: [service, database]

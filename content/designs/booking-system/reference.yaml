@@ -17,7 +17,7 @@ components:
       - {to: uploads, for: price}
   cache:    {kind: cache, machines: 3, hits: 0.9, misses: [replicas]}
   replicas: {kind: database, machines: 4, service: exponential 10ms, queue: 1280}
-  primary:  {kind: database, machines: 2, service: exponential 10ms, queue: 640}
+  primary:  {kind: database, machines: 2, service: exponential 10ms, queue: 640, calls: [{to: replicas, for: [book, price], wait: false}]}
   uploads:  {kind: queue, machines: 2, calls: [{to: pricing, wait: false}]}
   pricing:  {kind: worker, machines: 2, calls: [primary]}
   payments: {kind: worker, machines: 2, calls: [{to: provider, timeout: 10s, retries: 2, backoff: 1s, key: true}, primary]}

@@ -17,9 +17,11 @@ scale:
     full: {people: 1000000000}
 varies: [people]
 
+given: [members of each chat, users and their devices]
 requests:
   - id: history
     rate: opening
+    readsFrom: [send]
     needs:
       - says: People can load old messages
         path: [service, database]

@@ -15,9 +15,11 @@ scale:
 varies: [people, crowd]
 parts: [{kind: service, takes: 1}, {kind: cache, takes: 0.05}, {kind: cdn, hits: 0.3}]
 
+given: [users and their devices, permissions]
 requests:
   - id: sync
     rate: syncs
+    readsFrom: [commit]
     needs:
       - says: A device finds out what has changed
         path: [service, database]
@@ -25,6 +27,7 @@ requests:
         hint: For every sync, a service has to wait for a database, or for a cache that calls one on a miss.
   - id: download
     rate: downloads
+    readsFrom: [upload]
     needs:
       - says: A download gets the file's bytes
         path: [storage]

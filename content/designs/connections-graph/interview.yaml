@@ -14,9 +14,11 @@ scale:
 varies: [lookups, connects]
 parts: [{kind: database, takes: 20}, {kind: cache, hits: 0.6}, {kind: memory, hits: 0.05}]
 
+given: [member profiles, blocks]
 requests:
   - id: distance
     rate: reads
+    readsFrom: [connect]
     needs:
       - says: A lookup reads connections from the graph's shards (one call stands for a batch)
         path: [service, database or index]

@@ -13,9 +13,11 @@ scale:
     values: {orders: 120000000, peak: 5, rush: 200000, budget: 18000}
 varies: [orders]
 
+given: [accounts, trading pairs]
 requests:
   - id: book
     rate: reads
+    readsFrom: [order]
     needs:
       - says: A price request finds a copy of the order book
         path: [service, cache or memory or database]

@@ -19,6 +19,6 @@ components:
   indexer:   {kind: worker, machines: 2, calls: [ledger]}
   senders:   {kind: worker, machines: 2, calls: [screening, ledger, {to: signer, timeout: 10s, retries: 2, backoff: 1s}, ledger]}
   screening: {kind: service, machines: 2}
-  ledger:    {kind: database, machines: 2}
+  ledger:    {kind: database, machines: 2, calls: [{to: replicas, for: [withdraw, deposit], wait: false}]}
   replicas:  {kind: database, machines: 2}
   signer:    {kind: external, servers: 100000, service: exponential 400ms, effect: send}

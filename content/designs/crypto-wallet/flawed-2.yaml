@@ -24,6 +24,6 @@ components:
       - {to: signer, for: withdraw, timeout: 10s, retries: 2, backoff: 1s, key: true}
       - {to: ledger, for: withdraw}
   screening: {kind: service, machines: 2}
-  ledger:    {kind: database, machines: 2}
+  ledger:    {kind: database, machines: 2, calls: [{to: replicas, for: [withdraw, deposit], wait: false}]}
   replicas:  {kind: database, machines: 2}
   signer:    {kind: external, servers: 100000, service: exponential 400ms, effect: send}

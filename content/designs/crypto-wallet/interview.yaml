@@ -14,9 +14,11 @@ scale:
 varies: [checks]
 parts: [{kind: external, takes: 400, effect: sends coins}]
 
+given: [accounts, addresses]
 requests:
   - id: balance
     rate: reads
+    readsFrom: [withdraw, deposit]
     needs:
       - says: A balance check reads the ledger
         path: [service, database]

@@ -17,9 +17,11 @@ scale:
 varies: [pages, keys]
 parts: [{kind: database, takes: 40}, {kind: cache, hits: 0.98}]
 
+given: [list of cache nodes]
 requests:
   - id: read
     rate: reading
+    readsFrom: [write]
     needs:
       - says: A read checks the cache, then the database on a miss
         path: [cache, database]

@@ -15,6 +15,7 @@ scale:
 varies: [pages]
 parts: [{kind: external, takes: 250}, {kind: storage, takes: 10}, {kind: cache, takes: 0.05}]
 
+given: [seed URLs]
 requests:
   - id: page
     rate: requests

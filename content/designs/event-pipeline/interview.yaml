@@ -19,9 +19,11 @@ parts:
   - {kind: index, takes: 5, effect: adds a batch to the counts}
   - {kind: storage, takes: 5}
 
+given: [apps and their keys, schemas]
 requests:
   - id: query
     rate: queries
+    readsFrom: [upload]
     needs:
       - says: A dashboard reads the counts
         path: [service, database or index]

@@ -16,9 +16,11 @@ scale:
 varies: [runs]
 parts: [{kind: external, takes: 300, effect: runs a job}, {kind: worker, takes: 20}]
 
+given: [owners and their endpoints]
 requests:
   - id: status
     rate: lookups
+    readsFrom: [urgent, flexible]
     needs:
       - says: Owners can see their runs
         path: [service, database]

@@ -15,9 +15,11 @@ scale:
 varies: [comments, viewers, crowd]
 parts: [{kind: service, takes: 1}, {kind: worker, takes: 1}, {kind: cdn, hits: 0.95}]
 
+given: [videos, users]
 requests:
   - id: history
     rate: reads
+    readsFrom: [comment]
     needs:
       - says: Viewers can load earlier comments
         path: [service, database]

@@ -15,6 +15,7 @@ varies: [chats]
 # A worker's slot is taken for as long as an answer is, so the workers' slots limit the batch prompts in progress.
 parts: [{kind: model, takes: 2000}, {kind: worker, takes: 2000}, {kind: cache, hits: 0.02}, {kind: memory, hits: 0.02}]
 
+given: [customers and their limits, models]
 requests:
   - id: chat
     rate: chatting

@@ -16,9 +16,11 @@ scale:
 varies: [servers, panels]
 parts: [{kind: database, takes: 20}]
 
+given: [alert rules, dashboards]
 requests:
   - id: graph
     rate: graphs
+    readsFrom: [report]
     needs:
       - says: A graph gets its data
         path: [service, cache or memory or database or storage or index]
@@ -33,6 +35,7 @@ requests:
         hint: At least one graph in ten has to reach a database or storage, directly or through a cache. That call may be optional.
   - id: rule
     rate: checks
+    readsFrom: [report]
     needs:
       - says: A rule check reads recent samples
         path: [service, cache or memory or database or storage or index]

@@ -16,9 +16,11 @@ scale:
 varies: [drivers, searches]
 parts: [{kind: index, takes: 2}, {kind: worker, takes: 1}, {kind: cache, hits: 0.5}]
 
+given: [driver profiles]
 requests:
   - id: search
     rate: searching
+    readsFrom: [position]
     needs:
       - says: A search finds the latest positions
         path: [service, index or cache or memory or database]

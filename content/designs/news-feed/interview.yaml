@@ -18,9 +18,11 @@ scale:
 varies: [people]
 parts: [{kind: database, takes: 10}, {kind: worker, takes: 20}]
 
+given: [list of who follows whom, users, uploaded media]
 requests:
   - id: feed
     rate: feeds
+    readsFrom: [post]
     needs:
       - says: A feed loads its posts
         path: [service, database]

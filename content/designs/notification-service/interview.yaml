@@ -15,9 +15,11 @@ scale:
 varies: [messages]
 parts: [{kind: external, takes: 30}, {kind: cache, takes: 0.05}]
 
+given: [recipients' settings, templates]
 requests:
   - id: status
     rate: reads
+    readsFrom: [alert]
     needs:
       - says: A caller can look up a notification
         path: [service, database or index]

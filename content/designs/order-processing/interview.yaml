@@ -14,9 +14,11 @@ scale:
 varies: [orders]
 parts: [{kind: external, takes: 200, effect: charges a card}, {kind: worker, takes: 10}]
 
+given: [catalog, customers, initial stock]
 requests:
   - id: status
     rate: reads
+    readsFrom: [order, launch]
     needs:
       - says: A status check finds its order
         path: [service, database]

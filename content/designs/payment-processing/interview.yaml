@@ -14,9 +14,11 @@ scale:
 varies: [payments]
 parts: [{kind: external, takes: 250, effect: charges a card}, {kind: worker, takes: 10}]
 
+given: [merchants, saved cards]
 requests:
   - id: lookup
     rate: reads
+    readsFrom: [pay]
     needs:
       - says: A lookup finds its payment
         path: [service, database]

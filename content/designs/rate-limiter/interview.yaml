@@ -17,6 +17,7 @@ scale:
 varies: [calls, customers]
 parts: [{kind: service, takes: 1}, {kind: database, takes: 10}, {kind: cache, hits: 0.99}, {kind: memory, hits: 0.99}]
 
+given: [customers' plans and keys]
 requests:
   - id: check
     rate: requests

@@ -14,6 +14,7 @@ scale:
 varies: [pages]
 parts: [{kind: database, takes: 25}, {kind: cache, takes: 0.5}]
 
+given: [jobs, member profiles, features, trained models]
 requests:
   - id: page
     rate: views

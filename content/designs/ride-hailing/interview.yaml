@@ -17,6 +17,7 @@ scale:
 varies: [drivers, riders]
 parts: [{kind: external, takes: 20}, {kind: index, takes: 1}]
 
+given: [riders and drivers, prices]
 requests:
   - id: position
     rate: updates
@@ -29,6 +30,7 @@ requests:
         hint: "A service has to put every position into a store that finds cars by location: a cache, or a geospatial index (kind: index)."
   - id: map
     rate: views
+    readsFrom: [position]
     needs:
       - says: The map shows nearby cars
         path: [service, cache or index]

@@ -14,9 +14,11 @@ scale:
 varies: [routes]
 parts: [{kind: cache, hits: 0.6}, {kind: memory, hits: 0.2}, {kind: external, takes: 60}]
 
+given: [road graph]
 requests:
   - id: route
     rate: routing
+    readsFrom: [notice]
     needs:
       - says: A route is searched in the road graph (draw the routing engine as a search index)
         path: [service, index]

@@ -17,9 +17,11 @@ scale:
 varies: [searches, changes]
 parts: [{kind: cache, hits: 0.6}]
 
+given: [past queries that suggestions come from, ranking signals]
 requests:
   - id: search
     rate: searching
+    readsFrom: [change]
     needs:
       - says: A search queries the index
         path: [service, index]

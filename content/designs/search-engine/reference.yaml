@@ -14,4 +14,4 @@ components:
   index:    {kind: index, machines: 5}
   updates:  {kind: service, machines: 2, calls: [{to: indexing, wait: false}]}
   indexing: {kind: worker, machines: 2, calls: [segments]}
-  segments: {kind: storage, machines: 2}
+  segments: {kind: storage, machines: 2, calls: [{to: index, for: change, share: 0.001, wait: false}]}

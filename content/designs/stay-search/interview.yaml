@@ -14,9 +14,11 @@ scale:
 varies: [searches, edits, imports]
 parts: [{kind: cache, hits: 0.5}, {kind: memory, hits: 0.2}, {kind: worker, takes: 40}]
 
+given: [users, photos and reviews]
 requests:
   - id: search
     rate: searching
+    readsFrom: [book, edit, import]
     needs:
       - says: A search queries an index of places
         path: [service, index]

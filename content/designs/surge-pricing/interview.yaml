@@ -14,9 +14,11 @@ scale:
 varies: [quotes, events, zones]
 parts: [{kind: model, takes: 5}]
 
+given: [zones, base fares, pricing rules]
 requests:
   - id: quote
     rate: quoting
+    readsFrom: [event]
     needs:
       - says: A quote gets its zone's multiplier
         path: [service, cache or memory or database or model]

@@ -23,9 +23,11 @@ parts:
   - {kind: cdn, hits: 0.99}
   - {kind: index, takes: 5}
 
+given: [videos' titles and regions]
 requests:
   - id: list
     rate: reads
+    readsFrom: [view]
     needs:
       - says: People can load a list
         path: [cache or memory or database or index or storage or worker]

@@ -16,9 +16,11 @@ scale:
 varies: [links]
 parts: [{kind: worker, takes: 1}]
 
+given: [users]
 requests:
   - id: click
     rate: redirects
+    readsFrom: [create]
     needs:
       - says: A click finds its link
         path: [service, database or storage]

@@ -18,6 +18,7 @@ scale:
 varies: [people, library]
 parts: [{kind: cdn, hits: 0.95}, {kind: memory, hits: 0}]
 
+given: [encoded videos, catalog, users]
 requests:
   - id: segment
     rate: segments

@@ -14,9 +14,11 @@ scale:
 varies: [events]
 parts: [{kind: external, takes: 200}]
 
+given: [merchants' endpoints and secrets]
 requests:
   - id: history
     rate: reads
+    readsFrom: [event, batch]
     needs:
       - says: A merchant can look up past deliveries
         path: [service, database or storage or index]

@@ -17,7 +17,7 @@ public sealed interface Observation {
     record DryRun(String input, String expected, Evidence evidence) implements Observation {}
 
     /// @param calculation as formulas; empty to clear the estimate
-    record Estimate(String id, String calculation) implements Observation {}
+    record Estimate(String id, String calculation, Evidence evidence) implements Observation {}
 
     /// They dealt with a topic of the [onsite.rubrics.TurnRequest], so it needs no question.
     record Covered(String topic) implements Observation {}
@@ -27,4 +27,13 @@ public sealed interface Observation {
 
     /// They agree with everything that was only proposed.
     record Confirmation() implements Observation {}
+
+    /// What they expect a deep dive's simulation to show.
+    record Prediction(String dive, String measure, String value, Evidence evidence) implements Observation {}
+
+    /// They described their API or their tables, or dealt with a question before it was asked.
+    record Description(String topic, String summary, Evidence evidence) implements Observation {}
+
+    /// Their answer to a question about a setting that their drawing leaves open.
+    record Setting(String question, String value, Evidence evidence) implements Observation {}
 }

@@ -14,6 +14,10 @@ public enum AnswerType implements KebabCaseEnum {
     DESIGN_DIVE,
     /// How a design prevents something that must never happen, such as a double charge.
     DESIGN_INVARIANT,
+    /// What a model noted about a design, and a yes depends on.
+    DESIGN_CLAIM,
+    /// The same, if only a strong yes depends on it.
+    DESIGN_BONUS,
     POSTMORTEM,
     STATUS_UPDATE,
     PROGRAM,

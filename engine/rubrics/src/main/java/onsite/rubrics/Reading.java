@@ -296,11 +296,15 @@ public record Reading(
                 .orElseThrow();
     }
 
-    /// The middle vote, rounded down. Nothing makes up for a red flag, or for something that must never happen.
+    /// The middle vote, rounded down. Nothing makes up for a red flag, for something that must never happen, or for a
+    /// note that nobody said.
     /// A strong yes leaves no question unanswered.
     private static Grade countOneType(List<Assessment> same) {
         List<Grade> votes = same.stream().map(Assessment::vote).sorted().toList();
-        if (votes.getFirst() == Grade.STRONG_NO || same.getFirst().answer().type() == AnswerType.DESIGN_INVARIANT) {
+        AnswerType type = same.getFirst().answer().type();
+        if (votes.getFirst() == Grade.STRONG_NO
+                || type == AnswerType.DESIGN_INVARIANT
+                || type == AnswerType.DESIGN_CLAIM) {
             return votes.getFirst();
         }
         boolean dodged = same.stream()

@@ -41,6 +41,12 @@ public record RouteRequest(
         conversation = List.copyOf(conversation);
     }
 
+    /// The instructions without a round, for an app that keeps the conversation itself.
+    public static String rules() {
+        String prompt = Resources.text("routes.md");
+        return prompt.substring(0, prompt.lastIndexOf("```json")).strip().replace("\n\n", "\n");
+    }
+
     public String text() {
         return Resources.prompt(
                 "routes.md", Map.of("round", Resources.JSON.valueToTree(this).toPrettyString()));

@@ -64,7 +64,9 @@ class AssessmentTest {
     void nothingFoundIsANoAndAnyRedFlagAStrongNo(AnswerType type) {
         Answer answer = answer(type, WORDS);
         for (Level level : Level.values()) {
-            assertThat(new Assessment(answer, Map.of(), level).vote()).isEqualTo(Grade.NO);
+            // A bonus only decides between a yes and a strong yes.
+            assertThat(new Assessment(answer, Map.of(), level).vote())
+                    .isEqualTo(type == AnswerType.DESIGN_BONUS ? Grade.YES : Grade.NO);
             for (Rubric.RedFlag flag : type.rubric().flags()) {
                 var read = new Assessment(answer, flagged(answer, flag.id()), level);
                 assertThat(flag.id().equals(Rubric.RedFlag.STEERING) ? read.steers() : read.vote() == Grade.STRONG_NO)

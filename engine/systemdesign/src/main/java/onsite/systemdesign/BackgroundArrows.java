@@ -19,6 +19,7 @@ record BackgroundArrows(InterpretedDrawing drawing) {
         drawing.forEachPart(this::publishChanges);
         drawing.forEachPart(this::readInBatches);
         drawing.forEachPart(this::acknowledge);
+        drawing.forEachPart(this::handOver);
         drawing.forEachPart(this::archiveInBatches);
         findWorkers();
     }
@@ -73,6 +74,16 @@ record BackgroundArrows(InterpretedDrawing drawing) {
         if (queue.is(ComponentKind.QUEUE) && queue.allCalls().anyMatch(Call::waits)) {
             drawing.changeIfHarmless(queue.withCalls(Call::withoutWaiting));
         }
+    }
+
+    /// Nobody waits for workers that were only sketched, unless a requirement needs their answer.
+    private void handOver(Component part) {
+        DrawnArrows written = drawing.written();
+        drawing.changeIfHarmless(part.withCalls(call -> {
+            boolean isSketched = written.shape(call.to()).isPresent() && !written.hasSize(call.to());
+            boolean isOpen = !written.sets(Decision.Name.BEFORE_REPLY, part.name(), call.to());
+            return drawing.callee(call).is(ComponentKind.WORKER) && isSketched && isOpen ? call.withoutWaiting() : call;
+        }));
     }
 
     /// A sink from a queue to object storage writes one file for thousands of messages.

@@ -16,7 +16,6 @@ import onsite.simulation.design.ArchitectureFile;
 import onsite.simulation.design.CacheModel;
 import onsite.simulation.design.Component;
 import onsite.simulation.design.ComponentKind;
-import onsite.simulation.design.CycleResolver;
 import onsite.simulation.design.Deployment;
 import onsite.simulation.design.OfferedLoad;
 import onsite.simulation.design.RequestKind;
@@ -28,8 +27,13 @@ import onsite.simulation.design.RetryPolicy;
 /// @param unmet the requirements that the design misses
 /// @param readings sentences about the arrows and assumptions that weren't taken literally
 /// @param bypassed the parts behind an arrow that none of the interview's requests take
+/// @param elastic the parts that Onsite has sized. Like managed services, they grow with the traffic and have spares
 public record CandidateDesign(
-        Architecture architecture, List<RequestPathRequirement> unmet, List<String> readings, Set<String> bypassed) {
+        Architecture architecture,
+        List<RequestPathRequirement> unmet,
+        List<String> readings,
+        Set<String> bypassed,
+        Set<String> elastic) {
     /// The shortest client timeout. Without one, hanging requests wouldn't count as failed.
     static final double CLIENT_TIMEOUT_SECONDS = 2;
 
@@ -45,54 +49,51 @@ public record CandidateDesign(
         unmet = List.copyOf(unmet);
         readings = List.copyOf(readings);
         bypassed = Set.copyOf(bypassed);
+        elastic = Set.copyOf(elastic);
     }
 
+    /// Reads a drawing that nobody has said anything about.
+    ///
     /// @return empty if the text is invalid
     public static Optional<CandidateDesign> read(
             String text, DesignInterview interview, ScaleParameters scale, ErrorSink mistakes) {
-        return read(text, interview, scale, true, mistakes);
+        return UnderstoodDesign.of(text, StatedRoutes.NONE, interview, scale, mistakes)
+                .map(UnderstoodDesign::design);
     }
 
-    /// @param usesConventions false for interviews from before [DrawingConventions], which keep their grades
-    static Optional<CandidateDesign> read(
-            String text,
-            DesignInterview interview,
-            ScaleParameters scale,
-            boolean usesConventions,
-            ErrorSink mistakes) {
-        Map<String, Double> rates = interview.rates(scale);
-        Optional<Architecture> sketch = ArchitectureFile.sketch(text, List.copyOf(rates.keySet()), mistakes);
+    /// The parts and arrows as they're written. Empty if the text is invalid.
+    static Optional<Architecture> sketch(
+            String text, DesignInterview interview, ScaleParameters scale, ErrorSink mistakes) {
+        Optional<Architecture> sketch =
+                ArchitectureFile.sketch(text, List.copyOf(interview.rates(scale).keySet()), mistakes);
         if (sketch.filter(it -> it.components().size() > PARTS_MAX).isPresent()) {
             mistakes.at(0, "there are more than " + PARTS_MAX + " parts: merge some");
             return Optional.empty();
         }
-        Optional<CandidateDesign> drawing = sketch.map(it -> usesConventions
-                        ? DrawingConventions.read(it, interview, scale)
-                        : new DrawingConventions.Reading(CycleResolver.resolve(it), List.of(), Set.of()))
-                .map(it -> of(it, interview, scale, rates));
-        if (drawing.filter(it -> OfferedLoad.of(it.architecture).total()
-                        > Math.max(CALLS_PER_SECOND_MAX, CALLS_MAX * interview.load(scale)))
-                .isPresent()) {
+        return sketch;
+    }
+
+    /// Reports a design that makes too many calls to simulate.
+    boolean canRun(DesignInterview interview, ScaleParameters scale, ErrorSink mistakes) {
+        if (OfferedLoad.of(architecture).total() > Math.max(CALLS_PER_SECOND_MAX, CALLS_MAX * interview.load(scale))) {
             mistakes.at(0, "this makes over 1,000 calls for each request: repeat calls less often");
-            return Optional.empty();
+            return false;
         }
-        return drawing;
+        return true;
     }
 
-    /// The calls by request type, with the candidate's own settings. Empty if the text is invalid.
-    static Optional<Architecture> asDrawn(String text, DesignInterview interview, ScaleParameters scale) {
+    /// A copy that also misses these requirements.
+    CandidateDesign missing(List<RequestPathRequirement> more) {
+        return new CandidateDesign(
+                architecture, Stream.concat(unmet.stream(), more.stream()).toList(), readings, bypassed, elastic);
+    }
+
+    CandidateDesign withElastic(Set<String> parts) {
+        return new CandidateDesign(architecture, unmet, readings, bypassed, parts);
+    }
+
+    static CandidateDesign of(DrawingConventions.Reading reading, DesignInterview interview, ScaleParameters scale) {
         Map<String, Double> rates = interview.rates(scale);
-        return ArchitectureFile.sketch(text, List.copyOf(rates.keySet()), (_, _) -> {})
-                .filter(it -> it.components().size() <= PARTS_MAX)
-                .map(it -> DrawingConventions.read(it, interview, scale).design())
-                .map(it -> CallsByRequestType.split(it, rates));
-    }
-
-    private static CandidateDesign of(
-            DrawingConventions.Reading reading,
-            DesignInterview interview,
-            ScaleParameters scale,
-            Map<String, Double> rates) {
         Architecture sketch = reading.design();
         Optional<ServiceObjective> latency = interview.objectives().of(ServiceObjective.Measure.LATENCY);
         double timeout = Math.max(
@@ -134,7 +135,8 @@ public record CandidateDesign(
                 unmet,
                 Stream.concat(reading.remarks().stream(), cappedAssumptions(design, interview))
                         .toList(),
-                reading.bypassed());
+                reading.bypassed(),
+                Set.of());
     }
 
     private static Stream<String> cappedAssumptions(Architecture design, DesignInterview interview) {

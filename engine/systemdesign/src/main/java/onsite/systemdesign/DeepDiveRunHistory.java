@@ -13,6 +13,7 @@ import onsite.systemdesign.DesignSession.DiveRun;
 /// The simulation runs of each deep dive in one interview.
 final class DeepDiveRunHistory {
     private final Map<String, List<DiveRun>> runs = new HashMap<>();
+    private final Set<String> struck = new HashSet<>();
     private final Set<String> tried = new HashSet<>();
     private final Map<String, DeepDiveQuestion> firstAsked = new HashMap<>();
 
@@ -31,6 +32,19 @@ final class DeepDiveRunHistory {
         } else {
             untested.put(id, run);
         }
+    }
+
+    /// Takes back the runs of a design that the interviewer had misunderstood. The prediction stays frozen.
+    void strike(DeepDiveQuestion dive) {
+        if (runs.getOrDefault(dive.id(), List.of()).size() == 1) {
+            runs.remove(dive.id());
+            struck.add(dive.id());
+        }
+    }
+
+    /// Whether the candidate has seen a result.
+    boolean hasShown(DeepDiveQuestion dive) {
+        return struck.contains(dive.id()) || first(dive).isPresent();
     }
 
     void forgetUntested() {

@@ -79,6 +79,7 @@ public final class DesignAnswers {
             answers.add(dive(unasked, session.rules().asksEverything() ? aboutInvariantsOf(dive) : List.of()));
         }
         session.invariants().forEach(each -> answers.add(invariant(each)));
+        answers.addAll(new ModelClaims(session).answers(explanations()));
         // A model counts its own help, so the reader counts it again.
         if (session.rules().chargesForHelp() && lines.stream().anyMatch(Line::byModel)) {
             String context = session.interview().problem()
@@ -91,6 +92,15 @@ public final class DesignAnswers {
                     DesignTurns.conversation(session, "")));
         }
         return answers;
+    }
+
+    /// Without the interviewer's lines, which say the notes back.
+    private List<Exchange> explanations() {
+        List<Exchange> conversation = new ArrayList<>(noteFields(session));
+        discussion.messages().stream()
+                .filter(message -> !message.asks())
+                .forEach(message -> conversation.add(new Exchange("", message.text())));
+        return conversation;
     }
 
     /// The deep dives that weren't asked, as far as there was time for them. If none was asked, that's at least
@@ -132,8 +142,22 @@ public final class DesignAnswers {
             }
         }
         addIgnoredProbe(conversation, invariant.topic());
-        String drawing = CandidateDesign.asDrawn(session.drawing(), session.interview(), session.scale())
-                .map(design -> "\n\nTheir final drawing:\n" + DrawingDescription.of(design, session.drawing()))
+        if (invariant.name().equals(Invariant.LAG)) {
+            return answer(
+                    AnswerType.DESIGN_DIVE,
+                    invariant.name(),
+                    "\n\nThe question: " + question,
+                    Map.of(
+                            "effect",
+                            "a replica may not have the latest write yet, so a read can return old data",
+                            "fix",
+                            invariant.note()),
+                    conversation.isEmpty() ? List.of(new Exchange(question, "")) : conversation);
+        }
+        String drawing = session.understood()
+                .map(design -> DrawingDescription.of(design, session.drawing(), session.scale()))
+                .or(() -> session.asMeant().map(design -> DrawingDescription.of(design, session.drawing())))
+                .map("\n\nTheir final drawing:\n"::concat)
                 .orElse("");
         String risk = invariant
                 .risk(session)
@@ -167,7 +191,8 @@ public final class DesignAnswers {
         Stream<Exchange> said = discussion.messages().stream()
                 .filter(it -> it.isGeneral()
                         || it.noticed().contains(topic)
-                        || it.dive().startsWith(Invariant.TOPIC))
+                        || it.dive().startsWith(Invariant.TOPIC)
+                        || (session.rules().takesNotes() && !it.asks()))
                 .map(it -> exchange(it, it.line() - 1));
         List<Exchange> conversation = new ArrayList<>();
         conversation.add(new Exchange(question, session.written(topic).strip()));
@@ -188,7 +213,7 @@ public final class DesignAnswers {
     private List<Exchange> conversation(AskedDive asked) {
         DeepDiveQuestion dive = asked.wording();
         String topic = DesignDiscussion.topic(dive);
-        boolean buildsOn = dive.event().isEmpty()
+        boolean buildsOn = (dive.event().isEmpty() || session.rules().takesNotes())
                 && (discussion.noticed(topic) || !session.answer(dive).isEmpty());
         List<Exchange> conversation = new ArrayList<>(buildsOn ? noteFields(session) : List.of());
         for (Message message : discussion.messages()) {

@@ -86,6 +86,10 @@ final class DesignDiscussion {
         return dives.containsKey(dive.id());
     }
 
+    void notice(String topic) {
+        noticed.add(topic);
+    }
+
     boolean noticed(String topic) {
         return noticed.contains(topic);
     }

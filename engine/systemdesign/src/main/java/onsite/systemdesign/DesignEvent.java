@@ -4,13 +4,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import onsite.exercise.KebabCaseEnum;
 import onsite.exercise.interview.Grade;
 import onsite.exercise.interview.Level;
+import onsite.interviewer.Evidence;
 import onsite.interviewer.Hearing;
 import onsite.interviewer.Intent;
 import onsite.interviewer.Observation;
 import onsite.interviewer.Reply;
 import onsite.interviewer.TurnResult;
+import onsite.rubrics.RouteNotes;
 import onsite.systemdesign.compat.MatchedMessage;
 
 /// A stored event of a design interview. The names of the records and their components are part of the data format.
@@ -23,7 +26,7 @@ public sealed interface DesignEvent {
     /// @param drawing the earlier design that this session repairs, or empty
     /// @param dive the deep dive that the earlier design failed, or empty
     /// @param reader whether a reader gets the candidate's words, so that the interviewer asks for them
-    /// @param conversation see [onsite.systemdesign.compat.DesignRuleVersion#of]
+    /// @param conversation like `observations`, see [onsite.systemdesign.compat.DesignRuleVersion#of]
     record Begin(
             String design,
             Optional<Level> level,
@@ -35,11 +38,12 @@ public sealed interface DesignEvent {
             String drawing,
             String dive,
             boolean reader,
-            boolean conversation)
+            boolean conversation,
+            boolean observations)
             implements DesignEvent {
         /// A session with the level's usual numbers and no required calculations.
         public static Begin plain(Level level, String drawing, String dive) {
-            return new Begin("", Optional.of(level), "", "", false, List.of(), "", drawing, dive, false, false);
+            return new Begin("", Optional.of(level), "", "", false, List.of(), "", drawing, dive, false, false, false);
         }
     }
 
@@ -57,15 +61,71 @@ public sealed interface DesignEvent {
         }
     }
 
-    /// The events that store a turn.
-    static List<DesignEvent> of(TurnResult turn) {
+    /// The events that store a turn. Moving on may take a simulation, so that's left to the caller.
+    ///
+    /// @param before the interview as the turn found it
+    static List<DesignEvent> of(TurnResult turn, DesignSession before) {
         Hearing heard = turn.heard();
         List<DesignEvent> events = new ArrayList<>();
         events.add(
                 new Talk(heard.text(), heard.intent() == Intent.REMARK, heard.covered(), turn.reply(), turn.failure()));
-        heard.all(Observation.Estimate.class).forEach(each -> events.add(new Dictate(each.id(), each.calculation())));
+        for (Observation each : heard.observations()) {
+            if (each instanceof Observation.Setting setting) {
+                before.review()
+                        .answer(setting.question(), setting.value(), setting.evidence())
+                        .map(Settle::new)
+                        .ifPresent(events::add);
+            } else if (each instanceof Observation.Confirmation) {
+                events.add(new Accept());
+            } else if (!(each instanceof Observation.Covered || each instanceof Observation.MoveOn)) {
+                events.add(new Observe(each));
+            }
+        }
         return events;
     }
+
+    /// An estimate, a prediction or a description. If it has a quote, it goes with the message before it.
+    record Observe(Observation observation) implements DesignEvent {}
+
+    /// The candidate confirms the estimates and predictions that were only proposed.
+    record Accept() implements DesignEvent {}
+
+    /// The candidate rejects a note, by the id of its estimate or topic.
+    record Dismiss(String id) implements DesignEvent {}
+
+    /// A model's notes on the whole design.
+    record Trace(RouteNotes notes, Evidence.Source source) implements DesignEvent {}
+
+    /// The candidate's own route for a type of request.
+    record Walk(Route route) implements DesignEvent {}
+
+    record Route(String request, List<RouteStep> steps) {
+        public Route {
+            steps = List.copyOf(steps);
+        }
+    }
+
+    record Settle(Decision decision) implements DesignEvent {}
+
+    /// The interviewer says the design back, and waits for a [Confirm].
+    ///
+    /// @param then what the candidate wanted to do
+    record Review(Trial then, String words) implements DesignEvent {}
+
+    enum Trial implements KebabCaseEnum {
+        /// The peak, and then the deep dives.
+        PEAK,
+        /// The open deep dive's fault.
+        FAULT,
+        /// Everything, to end the interview.
+        FINAL
+    }
+
+    /// The candidate goes on with what was said back, which also counts as an [Accept].
+    ///
+    /// @param routes a digest of each
+    /// @param skipped the ids of the [OpenQuestion]s that they left unanswered
+    record Confirm(List<String> routes, List<String> skipped) implements DesignEvent {}
 
     /// From here on, an interview that began in an earlier version goes on under today's rules.
     record Upgrade() implements DesignEvent {}
@@ -83,7 +143,7 @@ public sealed interface DesignEvent {
 
     record Estimate(String id, String text) implements DesignEvent {}
 
-    /// An estimate from the message before it, as formulas. Taking the message back takes this back, too.
+    /// An estimate from the message before it, as formulas. Only earlier versions stored these.
     record Dictate(String id, String text) implements DesignEvent {}
 
     /// A new version of the design.

@@ -1,5 +1,6 @@
 package onsite.systemdesign;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -12,6 +13,7 @@ import java.util.stream.Stream;
 import onsite.coach.session.TimedEvent;
 import onsite.interviewer.Line;
 import onsite.interviewer.Move;
+import onsite.interviewer.Observation;
 import onsite.interviewer.Reply;
 import onsite.interviewer.Topic;
 import onsite.rubrics.Turn.Probe;
@@ -33,6 +35,7 @@ final class DesignEventReplayer {
     private final DesignEvent.Begin first;
     private final DesignInterview interview;
     private final DesignDiscussion discussion;
+    private final RouteRecorder routes;
     private final MatchedMessageReplies oldReplies = new MatchedMessageReplies();
 
     DesignEventReplayer(
@@ -43,25 +46,24 @@ final class DesignEventReplayer {
         this.first = first;
         this.interview = session.interview();
         this.discussion = session.discussion();
+        this.routes = new RouteRecorder(session, progress);
     }
 
     void replay(List<TimedEvent<DesignEvent>> events) {
         withoutWithdrawn(events)
-                .forEach((position, event) -> session.transcript()
-                        .during(position, position == 0 ? this::begin : () -> apply(event), () -> progress.latest));
+                .forEach((position, event) ->
+                        session.transcript().during(position, position == 0 ? this::begin : () -> apply(event)));
     }
 
     private void begin() {
         if (session.isRepair()) {
             progress.step = DesignPhase.DESIGN;
             progress.current = interview.dive(first.dive());
-            interviewer.say(
-                    progress.current
-                                    .map(dive -> session.fitted(dive).ask() + " ")
-                                    .orElse("") + "Fix your design first.",
-                    progress.latest);
+            interviewer.say(progress.current
+                            .map(dive -> session.fitted(dive).ask() + " ")
+                            .orElse("") + "Fix your design first.");
         } else {
-            interviewer.say(interview.opening(), progress.latest);
+            interviewer.say(interview.opening());
         }
     }
 
@@ -87,7 +89,8 @@ final class DesignEventReplayer {
                 events.put(position, new TimedEvent<>(DesignEvent.Talk.unprompted(help), timed.at()));
             } else if (event instanceof DesignEvent.Talk
                     || event instanceof DesignEvent.Say
-                    || event instanceof DesignEvent.Dictate) {
+                    || event instanceof DesignEvent.Dictate
+                    || isFromMessage(event)) {
                 events.remove(position);
             }
             if (event.isMessage()) {
@@ -96,11 +99,25 @@ final class DesignEventReplayer {
         }
     }
 
+    private static boolean isFromMessage(DesignEvent event) {
+        return switch (event) {
+            case DesignEvent.Observe(Observation.Prediction prediction) ->
+                !prediction.evidence().quote().isEmpty();
+            case DesignEvent.Observe _, DesignEvent.Trace _ -> true;
+            case DesignEvent.Settle(Decision decision) ->
+                !decision.evidence().quote().isEmpty();
+            default -> false;
+        };
+    }
+
     /// A reader needs a mock round. Without one, the multiple-choice questions still count.
     private void upgrade() {
         boolean wasInQuiz = progress.step == DesignPhase.DEEP_DIVE
                 && session.walkthrough().open().isPresent();
-        progress.rules = DesignRuleVersion.CURRENT;
+        progress.rules = session.isRepair() ? DesignRuleVersion.REPAIR : DesignRuleVersion.CURRENT;
+        if (progress.atPeak.isEmpty()) {
+            progress.frozen = Optional.empty();
+        }
         progress.needsReader |= !session.mockRound().isEmpty();
         if (wasInQuiz && progress.needsReader) {
             askNextQuestion();
@@ -116,7 +133,25 @@ final class DesignEventReplayer {
             case DesignEvent.Upgrade _ -> upgrade();
             case DesignEvent.Talk talk -> talk(talk);
             case DesignEvent.Say(MatchedMessage message) -> convert(message);
-            case DesignEvent.Estimate(String id, String text) -> estimate(id, text);
+            case DesignEvent.Estimate(String id, String text) -> {
+                progress.observations.dismiss(id);
+                estimate(id, text);
+            }
+            case DesignEvent.Observe(Observation observation) -> observe(observation);
+            case DesignEvent.Accept _ -> accept();
+            case DesignEvent.Dismiss(String id) -> progress.observations.dismiss(id);
+            case DesignEvent.Trace trace -> routes.trace(trace);
+            case DesignEvent.Walk(DesignEvent.Route route) ->
+                progress.stated = progress.stated.walked(route.request(), route.steps(), progress.drawing);
+            case DesignEvent.Settle(Decision decision) -> routes.settle(decision);
+            case DesignEvent.Review(DesignEvent.Trial then, String words) -> {
+                progress.pendingTrial = Optional.of(then);
+                session.transcript().add(Line.of(Reply.about(Move.SPEAK, ReadBack.TOPIC, words)));
+            }
+            case DesignEvent.Confirm confirmed -> {
+                accept();
+                routes.confirm(confirmed);
+            }
             case DesignEvent.Dictate(String id, String text) -> estimate(id, text);
             case DesignEvent.Draw(String text) -> draw(text);
             case DesignEvent.Note(String api, String data) -> progress.written.putAll(Map.of("api", api, "data", data));
@@ -124,20 +159,55 @@ final class DesignEventReplayer {
             case DesignEvent.Choose choice -> {
                 session.practice().hear(choice);
                 session.walkthrough().hear(choice).ifPresent(answer -> {
-                    interviewer.hearChoice(answer, progress.latest);
+                    interviewer.hearChoice(answer);
                     askNextQuestion();
                 });
             }
             case DesignEvent.Run run -> recordRun(run);
             case DesignEvent.Next _ -> next();
-            case DesignEvent.Measure measure -> progress.measured.putAll(measure.outcomes());
+            case DesignEvent.Measure measure -> measure.outcomes().forEach(this::recordMeasurement);
             case DesignEvent.End ended -> progress.end = Optional.of(ended);
             case DesignEvent.Rehearse _ -> progress.isRehearsal = true;
             case DesignEvent.Guess guessed -> progress.guess = Optional.of(guessed.guess());
         }
     }
 
+    private void recordMeasurement(String key, SimulationOutcome outcome) {
+        if (key.startsWith(DesignSession.UNNOTED)) {
+            progress.measuredUnnoted.put(key.substring(DesignSession.UNNOTED.length()), outcome);
+        } else {
+            progress.measured.put(key, outcome);
+        }
+    }
+
+    private void observe(Observation observation) {
+        switch (observation) {
+            case Observation.Estimate estimate
+            when !session.areEstimatesFrozen() -> {
+                progress.observations.add(estimate);
+                if (estimate.evidence().counts()) {
+                    estimate(estimate.id(), estimate.calculation());
+                }
+            }
+            case Observation.Prediction prediction -> {
+                if (interview
+                        .dive(prediction.dive())
+                        .filter(progress.runs::hasShown)
+                        .isEmpty()) {
+                    progress.observations.add(prediction);
+                }
+            }
+            case Observation.Description description -> progress.observations.add(description);
+            default -> {}
+        }
+    }
+
+    private void accept() {
+        progress.observations.confirm().forEach(each -> estimate(each.id(), each.calculation()));
+    }
+
     private void next() {
+        progress.pendingTrial = Optional.empty();
         Optional<Invariant> open = session.openInvariant();
         if (open.isPresent()) {
             progress.passed.add(open.get().topic());
@@ -153,8 +223,7 @@ final class DesignEventReplayer {
         progress.wrappedUp = progress.wrappedUp.or(() -> Optional.of(progress.latest));
         progress.invariant =
                 session.invariants().stream().filter(this::needsAsking).findFirst();
-        interviewer.say(
-                progress.invariant.map(it -> it.question(session)).orElse(DesignInterviewer.WRAP_UP), progress.latest);
+        interviewer.say(progress.invariant.map(it -> it.question(session)).orElse(DesignInterviewer.WRAP_UP));
     }
 
     private boolean needsAsking(Invariant invariant) {
@@ -171,7 +240,9 @@ final class DesignEventReplayer {
                 .flatMap(interview::dive)
                 .filter(dive -> dive.event().isEmpty() && discussion.wasAsked(dive))
                 .isPresent();
-        return !(wasDiscussed || wasJustSkipped) || invariant.risk(session).isPresent();
+        boolean wasSaidEarly = progress.observations.isDescribed(invariant.topic());
+        return !(wasDiscussed || wasJustSkipped || wasSaidEarly)
+                || invariant.risk(session).isPresent();
     }
 
     private void talk(DesignEvent.Talk talk) {
@@ -202,7 +273,7 @@ final class DesignEventReplayer {
         boolean afterMenu = session.lines().getLast().topic() instanceof Topic.Guess;
         progress.asked.addAll(message.facts());
         file(message.text(), message.asks(), message.covered());
-        session.transcript().add(Line.candidate(message.text()), progress.latest);
+        session.transcript().add(Line.candidate(message.text()));
         var then = new MatchedMessageReplies.Moment(
                 progress.rules,
                 facts(message.facts()).map(HiddenRequirement::answer).collect(Collectors.joining(" ")),
@@ -212,7 +283,7 @@ final class DesignEventReplayer {
                 session.scale()::fill,
                 session::nextProbe);
         for (Reply reply : oldReplies.to(message, then)) {
-            session.transcript().say(reply, progress.latest);
+            session.transcript().say(reply);
             noteProbe(reply);
         }
     }
@@ -227,8 +298,11 @@ final class DesignEventReplayer {
     }
 
     private void estimate(String id, String text) {
+        if (session.areEstimatesFrozen()) {
+            return;
+        }
         progress.estimates.put(id, text);
-        interviewer.noticeSlips(session.grades(), () -> session.groundwork(progress.estimates), progress.latest);
+        interviewer.noticeSlips(session.grades(), () -> session.groundwork(progress.estimates));
     }
 
     private void draw(String board) {
@@ -240,30 +314,41 @@ final class DesignEventReplayer {
         }
         progress.drawing = text;
         progress.current.ifPresent(dive -> discussion.drew(dive, text));
+        if (progress.rules.takesNotes()) {
+            progress.runs.forgetUntested();
+            progress.step = Collections.max(List.of(progress.step, DesignPhase.DESIGN));
+        } else {
+            beginDrawingWithGate();
+        }
+    }
+
+    private void beginDrawingWithGate() {
         if (progress.step.compareTo(DesignPhase.DESIGN) < 0) {
             moveTo(DesignPhase.DESIGN);
         }
-        if (progress.step.compareTo(DesignPhase.DESIGN) >= 0 && progress.beforeDrawing.isEmpty()) {
-            progress.beforeDrawing = Optional.of(progress.snapshot());
+        if (progress.step.compareTo(DesignPhase.DESIGN) >= 0 && progress.frozen.isEmpty()) {
+            progress.frozen = Optional.of(progress.snapshot());
         }
     }
 
     private void moveTo(DesignPhase to) {
         boolean movesForward = to.compareTo(progress.step) > 0;
+        boolean hasGate = !progress.rules.takesNotes();
+        progress.pendingTrial = Optional.empty();
         boolean beginsDrawing =
-                progress.step.compareTo(DesignPhase.DESIGN) < 0 && to.compareTo(DesignPhase.DESIGN) >= 0;
+                hasGate && progress.step.compareTo(DesignPhase.DESIGN) < 0 && to.compareTo(DesignPhase.DESIGN) >= 0;
         // Interviews without randomized numbers predate this check.
         if (beginsDrawing
-                && progress.beforeDrawing.isEmpty()
+                && progress.frozen.isEmpty()
                 && !first.numbers().isEmpty()
-                && interviewer.doubts(session.groundwork(progress.estimates), progress.latest)) {
+                && interviewer.doubts(session.groundwork(progress.estimates))) {
             progress.step = DesignPhase.ESTIMATE;
             return;
         }
         if (to == DesignPhase.DEEP_DIVE
                 && progress.step == DesignPhase.DESIGN
                 && progress.atPeak
-                        .filter(run -> interviewer.objects(run, session.budget(), progress.latest))
+                        .filter(run -> interviewer.objects(run, session.budget()))
                         .isPresent()) {
             return;
         }
@@ -271,8 +356,11 @@ final class DesignEventReplayer {
         if (to == DesignPhase.DESIGN) {
             progress.runs.forgetUntested();
         }
-        if (to.compareTo(DesignPhase.DESIGN) >= 0 && !progress.drawing.isEmpty() && progress.beforeDrawing.isEmpty()) {
-            progress.beforeDrawing = Optional.of(progress.snapshot());
+        if (hasGate
+                && to.compareTo(DesignPhase.DESIGN) >= 0
+                && !progress.drawing.isEmpty()
+                && progress.frozen.isEmpty()) {
+            progress.frozen = Optional.of(progress.snapshot());
         }
         if (movesForward && to == DesignPhase.DEEP_DIVE) {
             remindOfNotes();
@@ -280,7 +368,7 @@ final class DesignEventReplayer {
         } else if (movesForward && to == DesignPhase.WRAP_UP) {
             wrapUp();
         } else if (movesForward) {
-            interviewer.begin(to, progress.asked, progress.latest);
+            interviewer.begin(to, progress.asked);
         }
     }
 
@@ -289,18 +377,19 @@ final class DesignEventReplayer {
                 .anyMatch(shape -> !shape.setting("tables").isBlank());
         boolean missing = Stream.of(DesignDiscussion.API, DesignDiscussion.DATA)
                 .filter(topic -> !(drewTables && topic.equals(DesignDiscussion.DATA)))
-                .anyMatch(topic -> session.written(topic).isBlank() && !discussion.noticed(topic));
+                .anyMatch(topic -> session.written(topic).isBlank() && !session.isCovered(topic));
         if (session.needsReader() && missing && discussion.dives().isEmpty()) {
             interviewer.say(
-                    "If you haven't given me both your API and your tables, write them down before we finish.",
-                    progress.latest);
+                    progress.rules.takesNotes()
+                            ? "If you haven't covered both your API and your tables, tell me about them before we finish."
+                            : "If you haven't given me both your API and your tables, write them down before we finish.");
         }
     }
 
     private void askNextQuestion() {
         Optional<WalkthroughQuiz.Question> open = session.walkthrough().open();
         if (open.isPresent()) {
-            interviewer.say(open.get().ask(), progress.latest);
+            interviewer.say(open.get().ask());
             return;
         }
         progress.current = interview.deepDives(session.level()).stream()
@@ -308,17 +397,29 @@ final class DesignEventReplayer {
                 .filter(dive -> dive.event().isPresent() || !session.isAnswered(dive))
                 .filter(session::isUnlocked)
                 .findFirst();
-        progress.current.ifPresentOrElse(dive -> interviewer.say(ask(dive), progress.latest), this::wrapUp);
+        progress.current.ifPresentOrElse(dive -> interviewer.say(ask(dive)), this::wrapUp);
     }
 
     private String ask(DeepDiveQuestion dive) {
         progress.wrappedUp = Optional.empty();
+        if (progress.observations.isDescribed(DesignDiscussion.topic(dive))) {
+            discussion.notice(DesignDiscussion.topic(dive));
+        }
         return discussion.ask(session.fitted(dive), session.lines().size(), progress.drawing);
     }
 
     private void recordRun(DesignEvent.Run event) {
         var run = new DiveRun(event.predicted(), event.outcome(), event.unmet(), progress.latest);
         Optional<DeepDiveQuestion> dive = interview.dive(event.dive());
+        progress.pendingTrial = Optional.empty();
+        progress.lastRun = Optional.of(new DesignProgress.Version(
+                progress.drawing, progress.stated, discussion.messages().size()));
+        // A run that only finds a missing part shows no numbers.
+        if (progress.frozen.isEmpty()
+                && progress.rules.takesNotes()
+                && (dive.isPresent() || run.unmet().isEmpty())) {
+            progress.frozen = Optional.of(progress.snapshot());
+        }
         if (dive.isEmpty()) {
             progress.atPeak = Optional.of(run);
             return;

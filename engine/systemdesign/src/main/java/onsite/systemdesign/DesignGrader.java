@@ -185,7 +185,7 @@ final class DesignGrader {
             headline = "You left out an estimate.";
         }
         String advice = "Estimate the load and the storage of two other systems on paper.";
-        return new Flaw(headline, mistake(grade), advice, session.drawingBegan());
+        return new Flaw(headline, mistake(grade), advice, session.frozenAt());
     }
 
     /// Lists each wrong estimate with its calculation, then the skipped ones in one sentence.
@@ -215,7 +215,7 @@ final class DesignGrader {
     private String mistake(EstimateGrader.Grade grade) {
         Estimate estimate = grade.estimate();
         String typed =
-                session.estimatesBeforeDrawing().getOrDefault(estimate.id(), "").strip();
+                session.countedEstimates().getOrDefault(estimate.id(), "").strip();
         boolean lacksUnit = estimate.one().bytes() > 0 && typed.matches("[\\d.,]+");
         String wrote = grade.written()
                 .map(estimate::words)
@@ -224,7 +224,7 @@ final class DesignGrader {
                 .orElse(
                         isBlank(estimate)
                                 ? "you didn't estimate this"
-                                : "you didn't have a number before you started drawing");
+                                : "you didn't have a number before " + session.deadline("you started drawing"));
         String guess = "";
         if (grade.close()) {
             guess = ", but didn't derive it from this interview's numbers";
@@ -323,7 +323,7 @@ final class DesignGrader {
                     "You drew before sizing the system.",
                     "You worked out the load, but neither of the other estimates.",
                     "A design counts once you've calculated the load and one more of them.",
-                    session.drawingBegan()));
+                    session.frozenAt()));
         }
         EstimateGrader.Grade load = work.load();
         String advice = "Calculate the load first, and then draw a design for it.";
@@ -332,10 +332,10 @@ final class DesignGrader {
                     "You drew without knowing the load.",
                     "You had no number for the requests at peak when you started drawing.",
                     advice,
-                    session.drawingBegan()));
+                    session.frozenAt()));
         }
         String headline = load.close() ? "You guessed the load." : "You designed for the wrong load.";
-        return Optional.of(new Flaw(headline, mistake(load), advice, session.drawingBegan()));
+        return Optional.of(new Flaw(headline, mistake(load), advice, session.frozenAt()));
     }
 
     private Optional<Flaw> flaw(String headline, String measured, String advice) {

@@ -19,6 +19,7 @@ import onsite.simulation.design.Architecture;
 /// @param fullScale the numbers that new interviews start from
 /// @param varies the scale parameters that are randomized for each interview
 /// @param requests the request types; the first is the main read
+/// @param given the data that no request has to write, such as the users
 /// @param counted the ids of the estimates that earn a point each
 /// @param api the elements of a good API, for the debrief
 /// @param data the elements of a good data model
@@ -35,6 +36,7 @@ public record DesignInterview(
         Map<Level, ScaleParameters> fullScale,
         List<String> varies,
         List<RequestType> requests,
+        List<String> given,
         ComponentServiceTimes speeds,
         List<HiddenRequirement> facts,
         List<Estimate> estimates,
@@ -64,6 +66,7 @@ public record DesignInterview(
         deepDives = List.copyOf(deepDives);
         varies = List.copyOf(varies);
         requests = List.copyOf(requests);
+        given = List.copyOf(given);
         counted = List.copyOf(counted);
         tradeOffs = List.copyOf(tradeOffs);
         api = List.copyOf(api);

@@ -66,6 +66,7 @@ public record DesignInterviewCatalog(SortedMap<Slug, DesignInterview> interviews
             Map<Level, AtLevel> scale,
             List<String> varies,
             List<RequestType> requests,
+            List<String> given,
             List<ComponentServiceTimes.Known> parts,
             List<HiddenRequirement> facts,
             List<Estimate> estimates,
@@ -162,8 +163,9 @@ public record DesignInterviewCatalog(SortedMap<Slug, DesignInterview> interviews
                 fullScales(whole.scale()),
                 whole.varies(),
                 whole.requests().isEmpty()
-                        ? List.of(new RequestType("request", load.getFirst(), false, List.of(STORED)))
+                        ? List.of(new RequestType("request", load.getFirst(), false, List.of(), List.of(STORED)))
                         : whole.requests(),
+                whole.given(),
                 new ComponentServiceTimes(whole.parts()),
                 whole.facts(),
                 whole.estimates(),
@@ -193,6 +195,8 @@ public record DesignInterviewCatalog(SortedMap<Slug, DesignInterview> interviews
                 .defaultValue("counted", List.of())
                 .defaultValue("tradeOffs", List.of())
                 .defaultValue("writes", false)
+                .defaultValue("readsFrom", List.of())
+                .defaultValue("given", List.of("users"))
                 .defaultValue("bulk", false)
                 .defaultValue("timing", RequestPathRequirement.Timing.WAITS)
                 .defaultValue("slips", List.of())
@@ -235,6 +239,9 @@ public record DesignInterviewCatalog(SortedMap<Slug, DesignInterview> interviews
                 .flatMap(type -> type.needs().stream())
                 .filter(need -> !need.readBy().map(types::contains).orElse(true))
                 .forEach(need -> at.of(need, "readBy").mistake("write one of " + String.join(", ", types)));
+        whole.requests().stream()
+                .filter(type -> !types.containsAll(type.readsFrom()))
+                .forEach(type -> at.of(type, "readsFrom").mistake("list some of " + String.join(", ", types)));
         if (whole.estimates().stream().filter(Estimate::load).count() != 1) {
             at.of(whole, "estimates").mistake("exactly one estimate needs load: true");
         }

@@ -1,6 +1,5 @@
 package onsite.systemdesign;
 
-import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -59,12 +58,12 @@ final class DesignInterviewer {
         return told.contains(fact);
     }
 
-    void say(String text, Instant at) {
-        say(Reply.of(Move.SPEAK, text), at);
+    void say(String text) {
+        say(Reply.of(Move.SPEAK, text));
     }
 
-    private void say(Reply reply, Instant at) {
-        transcript.say(Reply.about(reply.move(), reply.topic(), scale.fill(reply.words())), at);
+    private void say(Reply reply) {
+        transcript.say(Reply.about(reply.move(), reply.topic(), scale.fill(reply.words())));
     }
 
     private List<HiddenRequirement> facts(Predicate<HiddenRequirement> which) {
@@ -75,8 +74,8 @@ final class DesignInterviewer {
         return facts.stream().map(HiddenRequirement::answer).collect(Collectors.joining(" "));
     }
 
-    void hearChoice(WalkthroughQuiz.Answer answer, Instant at) {
-        transcript.add(Line.candidate(answer.text()), at);
+    void hearChoice(WalkthroughQuiz.Answer answer) {
+        transcript.add(Line.candidate(answer.text()));
         String ours = "A strong answer: " + answer.question().right() + ".";
         say(
                 answer.isRight()
@@ -85,35 +84,50 @@ final class DesignInterviewer {
                                         .reply(answer.text())
                                         .map(it -> it + " ")
                                         .orElse("")
-                                + ours,
-                at);
+                                + ours);
     }
 
-    void begin(DesignPhase step, Set<String> asked, Instant at) {
+    void begin(DesignPhase step, Set<String> asked) {
         switch (step) {
             case CLARIFY, DEEP_DIVE, WRAP_UP -> {}
             case ESTIMATE -> {
                 List<HiddenRequirement> missing = facts(fact -> fact.essential() && !asked.contains(fact.id()));
                 if (!missing.isEmpty()) {
-                    say("You'll need a few numbers. " + answers(missing), at);
+                    say("You'll need a few numbers. " + answers(missing));
                 }
-                say("How many requests do we have to handle at peak?", at);
+                if (!progress.rules.takesNotes() || !hasLoadEstimate()) {
+                    say("How many requests do we have to handle at peak?");
+                } else {
+                    say("I have your number for the load. What else would you size?");
+                }
             }
-            case DESIGN ->
-                say(
-                        objections.add(DRAW)
-                                ? DRAW + (progress.needsReader ? WRITE_DOWN : "")
-                                : "Okay. Back to your drawing.",
-                        at);
+            case DESIGN -> say(objections.add(DRAW) ? DRAW + askForNotes() : "Okay. Back to your drawing.");
         }
     }
 
+    private String askForNotes() {
+        if (!progress.needsReader) {
+            return "";
+        }
+        return progress.rules.takesNotes()
+                ? " I'd also like to hear your API, and your tables with their keys."
+                : WRITE_DOWN;
+    }
+
+    private boolean hasLoadEstimate() {
+        return interview.estimates().stream()
+                .filter(Estimate::load)
+                .anyMatch(
+                        each -> !progress.estimates.getOrDefault(each.id(), "").isBlank()
+                                || progress.observations.estimate(each.id()).isPresent());
+    }
+
     /// Points out common estimation mistakes. Guesses get no feedback, or repeated guessing would find the answer.
-    void noticeSlips(List<Grade> grades, Supplier<RequiredEstimates> work, Instant at) {
+    void noticeSlips(List<Grade> grades, Supplier<RequiredEstimates> work) {
         for (Grade grade : grades) {
             grade.slip()
                     .filter(slip -> !work.get().isGuess(grade) && objections.add(slip.formula()))
-                    .ifPresent(slip -> say(slip.say(), at));
+                    .ifPresent(slip -> say(slip.say()));
         }
     }
 
@@ -121,7 +135,7 @@ final class DesignInterviewer {
     /// After that, the candidate may draw anyway.
     ///
     /// @return whether the candidate has to go back to the estimates
-    boolean doubts(RequiredEstimates work, Instant at) {
+    boolean doubts(RequiredEstimates work) {
         if (work.isDone()) {
             return false;
         }
@@ -132,13 +146,13 @@ final class DesignInterviewer {
         }
         Reply doubt = isLoad ? doubt(work.load(), work) : otherDoubt(work);
         if (times < DOUBTS_MAX) {
-            say(doubt.after("Before you draw:"), at);
+            say(doubt.after("Before you draw:"));
         } else {
             List<HiddenRequirement> facts = facts(fact -> isLoad ? leadsToLoad(fact) : leadsToOthers(fact));
             told.addAll(facts);
             String stakes = "Try once more: without this calculation, your design won't count.";
             String words = (doubt.words() + " " + answers(facts)).strip() + " " + stakes;
-            say(Reply.about(doubt.move(), doubt.topic(), words), at);
+            say(Reply.about(doubt.move(), doubt.topic(), words));
         }
         return true;
     }
@@ -190,11 +204,11 @@ final class DesignInterviewer {
     /// Explains why a design wouldn't count, before any fault is injected.
     ///
     /// @return whether the candidate has to go back to the drawing
-    boolean objects(DiveRun peak, double budget, Instant at) {
+    boolean objects(DiveRun peak, double budget) {
         String objection = objectionTo(peak, budget);
         boolean isNew = !objection.isEmpty() && objections.add(objection);
         if (isNew) {
-            say(objection, at);
+            say(objection);
         }
         return isNew;
     }
@@ -239,7 +253,7 @@ final class DesignInterviewer {
         }
         String result = MetricFormat.sentence(MetricFormat.clause(run.outcome(), interview.objectives(dive), scale));
         String said = text.replace("{result}", result) + (unexplained ? explain : "");
-        say(scale.fill(said, MetricFormat.words(run.outcome())), run.at());
+        say(scale.fill(said, MetricFormat.words(run.outcome())));
     }
 
     /// A deep dive's own follow-up wouldn't fit a design that failed for another reason.

@@ -1,6 +1,5 @@
 package onsite.systemdesign;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -9,8 +8,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.interviewer.CandidateMessage;
 import onsite.interviewer.DialogueAct;
-import onsite.interviewer.FactAnswers;
 import onsite.interviewer.Reply;
+import onsite.interviewer.Topic;
 import onsite.localmodels.questions.QuestionMatcher;
 
 /// A candidate's message as the built-in interviewer of a design understands it.
@@ -18,7 +17,7 @@ import onsite.localmodels.questions.QuestionMatcher;
 /// @param explains whether it has words about the design
 /// @param facts the ids of those that it asks for
 /// @param answer to its questions; empty if it has none, or nothing prepared fits
-/// @param guess the prepared question that the answer is for, if it's only the likeliest one
+/// @param guess the prepared question that it may mean, if none is a sure match
 record DesignMessage(
         CandidateMessage wording, boolean explains, List<String> facts, String answer, Optional<String> guess) {
     /// A message this short may ask without a question mark, and a longer one says more than "I'm done."
@@ -65,6 +64,10 @@ record DesignMessage(
             return new DesignMessage(CandidateMessage.of(text).as(DialogueAct.STATEMENT), true, List.of(), "");
         }
         CandidateMessage wording = classify(now, text, as.equals("ask"));
+        if (wording.act() == DialogueAct.YES
+                && now.transcript().all().latest().topic() instanceof Topic.Guess(String meant)) {
+            return of(matcher, now, meant, "ask", false);
+        }
         boolean isShort = text.split("\\s+", -1).length <= SHORT_WORDS_MAX;
         boolean concludes = wording.act() == DialogueAct.DONE || wording.act() == DialogueAct.CHECK_IN;
         boolean explains = wording.explains() || (!isShort && (concludes || text.contains(". ")));
@@ -85,8 +88,12 @@ record DesignMessage(
                 ? DesignMessageMatcher.match(matcher, text, now)
                 : DesignMessageMatcher.question(matcher, String.join(" ", wording.inquiries()), now);
         if (!match.facts().isEmpty()) {
-            List<String> asked = withOtherQuestions(matcher, now, wording, match.facts());
-            return new DesignMessage(wording, explains, asked, answers(now, asked));
+            String rest = wording.act() == DialogueAct.QUESTION
+                            && wording.inquiries().size() > match.facts().size()
+                            && match.quote().isEmpty()
+                    ? " If that leaves part of your question open, ask it again by itself."
+                    : "";
+            return new DesignMessage(wording, explains, match.facts(), answers(now, match.facts()) + rest);
         }
         if (wording.act() != DialogueAct.QUESTION) {
             return new DesignMessage(wording, explains, List.of(), "");
@@ -97,25 +104,12 @@ record DesignMessage(
                 || now.discussed().isPresent()) {
             return new DesignMessage(wording, explains, List.of(), match.quote());
         }
-        List<String> guess = List.of(match.maybe().getFirst());
-        String question = facts(now, guess).findFirst().orElseThrow().asks().getFirst();
-        return new DesignMessage(
-                wording, explains, guess, FactAnswers.guess(question, answers(now, guess)), Optional.of(question));
-    }
-
-    /// Of two questions in one breath, the one without a sure match still gets its likeliest fact.
-    private static List<String> withOtherQuestions(
-            QuestionMatcher matcher, DesignSession now, CandidateMessage wording, List<String> sure) {
-        List<String> facts = new ArrayList<>(sure);
-        if (wording.act() == DialogueAct.QUESTION && wording.inquiries().size() == 2 && sure.size() == 1) {
-            for (String question : wording.inquiries()) {
-                DesignMessageMatcher.question(matcher, question, now).maybe().stream()
-                        .filter(id -> !facts.contains(id))
-                        .findFirst()
-                        .ifPresent(facts::add);
-            }
-        }
-        return facts;
+        String question = facts(now, List.of(match.maybe().getFirst()))
+                .findFirst()
+                .orElseThrow()
+                .asks()
+                .getFirst();
+        return new DesignMessage(wording, explains, List.of(), "", Optional.of(question));
     }
 
     /// Adds the wordings that only occur in a design interview.

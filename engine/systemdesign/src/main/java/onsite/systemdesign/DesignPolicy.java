@@ -32,7 +32,8 @@ public final class DesignPolicy implements InterviewPolicy {
     /// The candidate's words since the interviewer last spoke, up to and including the new ones.
     private final String unanswered;
 
-    private final Optional<EstimateListener.Heard> estimates;
+    private final BuiltInListener listener;
+    private final Optional<BuiltInListener.Outcome> byEar;
 
     /// Blocks until the drawing is simulated, if the reply depends on that.
     ///
@@ -55,9 +56,8 @@ public final class DesignPolicy implements InterviewPolicy {
         Optional<DrawingCheck> check =
                 DesignReplies.needsCheck(now, message()) ? Optional.of(simulation.get()) : Optional.empty();
         this.replies = new DesignReplies(now, left, check);
-        this.estimates = mayGoOn()
-                ? Optional.empty()
-                : new EstimateListener(now).hear(CandidateMessage.of(unanswered).as(message.act()));
+        this.listener = new BuiltInListener(now, message, unanswered);
+        this.byEar = mayGoOn() ? Optional.empty() : listener.outcome();
     }
 
     @Override
@@ -82,14 +82,9 @@ public final class DesignPolicy implements InterviewPolicy {
                 && message.answer().isEmpty();
     }
 
-    /// The rules read estimates even if there's a model, so that the reply says what is graded.
     @Override
     public Optional<Reply> beforeModel() {
-        // A few words with a number may look like keywords for a fact.
-        boolean asks = !message().inquiries().isEmpty();
-        return estimates
-                .map(heard -> asks ? message.answered(heard.reply()) : heard.reply())
-                .or(() -> replies.howToDraw(unanswered).map(message::answered));
+        return replies.howToDraw(unanswered).map(message::answered);
     }
 
     @Override
@@ -151,17 +146,22 @@ public final class DesignPolicy implements InterviewPolicy {
 
     @Override
     public Optional<Reply> beforeSmallTalk(Turn turn) {
-        return follow(turn)
-                .map(reply -> withPickedFacts(reply, turn))
+        return byEar.map(BuiltInListener.Outcome::reply)
+                .or(() -> follow(turn).map(reply -> withPickedFacts(reply, turn)))
                 .or(this::answer)
                 .or(() -> offerHint(turn));
     }
 
     private Optional<Reply> answer() {
-        Topic topic = message.guess().<Topic>map(Topic.Guess::new).orElse(Topic.NONE);
-        return message.answer().isEmpty()
-                ? Optional.empty()
-                : Optional.of(message.answered(Reply.about(Move.ANSWER, topic, "")));
+        if (!message.answer().isEmpty()) {
+            return Optional.of(message.answered(Reply.of(Move.ANSWER, "")));
+        }
+        return message.guess()
+                .map(question -> Reply.about(
+                        Move.ANSWER,
+                        new Topic.Guess(question),
+                        "I'm not sure what you're asking. Do you mean, “%s” If not, ask it another way, or tell me what you'd assume."
+                                .formatted(question)));
     }
 
     /// A model may hear a request for help where the wording shows none.
@@ -193,15 +193,36 @@ public final class DesignPolicy implements InterviewPolicy {
 
     @Override
     public TurnResult conclude(Reply reply, Turn turn, String failure) {
-        List<Observation> observations = new ArrayList<>();
-        estimates.ifPresent(heard -> observations.addAll(heard.estimates()));
-        boolean explains = message.explains() || mayGoOn() || beforeModel().isPresent();
+        List<Observation> observations = observations(reply, turn);
+        boolean explains = message.explains()
+                || mayGoOn()
+                || beforeModel().isPresent()
+                || observations.stream()
+                        .anyMatch(each ->
+                                !(each instanceof Observation.MoveOn || each instanceof Observation.Confirmation));
         if (isWordless(turn)) {
             explains = !onlyAsks(turn);
             turn.covered().forEach(topic -> observations.add(new Observation.Covered(topic)));
         }
         Intent intent = explains && !said.isPause() ? Intent.REMARK : Intent.ASIDE;
         return new TurnResult(new Hearing(said.text(), false, intent, observations), reply, failure);
+    }
+
+    private List<Observation> observations(Reply reply, Turn turn) {
+        if (turn.speech().isEmpty()) {
+            return new ArrayList<>(byEar.filter(heard -> heard.reply().equals(reply))
+                    .map(BuiltInListener.Outcome::observations)
+                    .orElse(List.of()));
+        }
+        List<Observation> observations = new DesignListener(now).observations(turn, said.text());
+        // An app may predate notes, and a model may miss one.
+        if (observations.isEmpty() && now.step() == DesignPhase.ESTIMATE) {
+            listener.estimates().ifPresent(heard -> observations.addAll(heard.observations()));
+        }
+        if (turn.movesOn() || (message.act() == DialogueAct.MOVE_ON && listener.movesOn())) {
+            observations.add(new Observation.MoveOn());
+        }
+        return observations;
     }
 
     /// A repair has no clock.

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -21,6 +22,25 @@ final class DesignProgress {
     final DeepDiveRunHistory runs = new DeepDiveRunHistory();
     final Map<String, SimulationOutcome> measured = new HashMap<>();
 
+    final Observations observations = new Observations();
+
+    /// The measurements without the settings that only a model has noted; empty if there are no such settings.
+    final Map<String, SimulationOutcome> measuredUnnoted = new HashMap<>();
+
+    /// The ids of the open questions that the candidate has passed over.
+    final Set<String> skipped = new HashSet<>();
+
+    /// The digests of the routes that the candidate has last gone on with.
+    List<String> confirmedRoutes = List.of();
+
+    /// The requirements that only a model's notes meet, once a reader has rejected those.
+    List<RequestPathRequirement> unbacked = List.of();
+
+    StatedRoutes stated = StatedRoutes.NONE;
+    Optional<Traced> traced = Optional.empty();
+    Optional<DesignEvent.Trial> pendingTrial = Optional.empty();
+    Optional<Version> lastRun = Optional.empty();
+
     DesignPhase step = DesignPhase.CLARIFY;
     String drawing;
     String board;
@@ -28,7 +48,7 @@ final class DesignProgress {
     boolean needsReader;
     boolean isRehearsal;
     Instant latest;
-    Optional<Snapshot> beforeDrawing = Optional.empty();
+    Optional<Snapshot> frozen = Optional.empty();
     Optional<DiveRun> atPeak = Optional.empty();
     Optional<DeepDiveQuestion> current = Optional.empty();
     Optional<Invariant> invariant = Optional.empty();
@@ -37,14 +57,22 @@ final class DesignProgress {
     Optional<Grade> guess = Optional.empty();
 
     DesignProgress(DesignEvent.Begin first, Instant began) {
-        this.rules = DesignRuleVersion.of(first.conversation());
+        this.rules = DesignRuleVersion.of(first.conversation(), first.observations());
         this.needsReader = first.reader();
         this.drawing = DiagramLayout.without(first.drawing());
         this.board = first.drawing();
         this.latest = began;
     }
 
-    /// A snapshot of the candidate's questions and estimates.
+    /// The design at some moment.
+    ///
+    /// @param messages how many the candidate had sent
+    record Version(String drawing, StatedRoutes stated, int messages) {}
+
+    /// When a model last took notes on the design.
+    record Traced(String drawing, int messages, boolean examined) {}
+
+    /// The candidate's questions and estimates when they stopped counting.
     record Snapshot(Set<String> asked, Map<String, String> estimates, Instant at) {}
 
     Snapshot snapshot() {

@@ -17,10 +17,11 @@ import onsite.rubrics.Turn;
 /// @param left on the interview's clock
 /// @param check of the drawing; present if [#needsCheck] asks for it
 record DesignReplies(DesignSession now, Duration left, Optional<DrawingCheck> check) {
-    private static final Set<DialogueAct> CHECKS_IN =
-            Set.of(DialogueAct.DONE, DialogueAct.CHECK_WORK, DialogueAct.CHECK_IN);
+    private static final Set<DialogueAct> CHECKS_IN = Set.of(DialogueAct.CHECK_WORK, DialogueAct.CHECK_IN);
     private static final Set<DialogueAct> WANTS_HELP =
             Set.of(DialogueAct.STUCK, DialogueAct.ASK_HINT, DialogueAct.ASK_SOLUTION);
+
+    private static final String ONWARD = "onward";
 
     /// Whether the reply depends on how the drawing does in the simulation.
     static boolean needsCheck(DesignSession now, CandidateMessage message) {
@@ -35,8 +36,7 @@ record DesignReplies(DesignSession now, Duration left, Optional<DrawingCheck> ch
         DialogueAct act = message.act();
         boolean fails = !now.drawing().isBlank()
                 && check.filter(it -> !it.objection().isEmpty()).isPresent();
-        return (fails && (act == DialogueAct.DONE || act == DialogueAct.CHECK_WORK))
-                || HintOffers.isAccepted(message, transcript());
+        return (fails && act == DialogueAct.CHECK_WORK) || HintOffers.isAccepted(message, transcript());
     }
 
     /// Says how to draw a fix that the candidate has stated. The idea was theirs, so it isn't a hint.
@@ -78,32 +78,62 @@ record DesignReplies(DesignSession now, Duration left, Optional<DrawingCheck> ch
             case CHECK_IN ->
                 message.explains() && now.step() == DesignPhase.DESIGN ? questionIdea() : checkIn(objection);
             case ASK_ADVICE, MAY_CHANGE_INPUT, MAY_USE_LIBRARY, MAY_PICK_LANGUAGE -> yourCall();
-            case QUESTION ->
-                now.discussed().isPresent()
-                        ? yourCall()
-                        : Reply.of(
-                                Move.ASK_ASSUMPTION,
-                                transcript()
-                                        .vary(
-                                                "I don't have an answer for that. What would you assume?",
-                                                "Ask it another way, or tell me what you'd assume."));
+            case QUESTION -> unsure();
             case YES, ACKNOWLEDGE -> Reply.SILENCE;
             default -> message.isTentative() ? Reply.SILENCE : statement(message, objection);
         };
     }
 
-    /// Words don't fill in the page, so the interviewer says where an estimate, a plan or a prediction goes.
+    /// Rules can't tell a requirement that isn't prepared from any other question.
+    private Reply unsure() {
+        String offers;
+        if (now.discussed().isPresent()) {
+            String cause = now.discussed()
+                    .flatMap(now::last)
+                    .filter(run -> run.unmet().isEmpty())
+                    .map(run -> " If it's about the run: " + now.cause(run))
+                    .orElse("");
+            offers = "If it's a design choice, that's your call." + cause + " You can also ask for a hint, or move on.";
+        } else if (now.step().compareTo(DesignPhase.DESIGN) < 0) {
+            offers =
+                    "If it's a requirement, ask it another way, or tell me what you'd assume. I can tell you about features, traffic, latency and failures.";
+        } else {
+            offers =
+                    "If it's a design choice, that's your call. You can also ask about a requirement, or have me check your drawing.";
+        }
+        return Reply.of(
+                Move.ASK_ASSUMPTION,
+                transcript().vary("I'm not sure what you're asking. ", "I don't have an answer for that. ") + offers);
+    }
+
     private Reply statement(CandidateMessage message, String objection) {
+        if (now.discussed().filter(dive -> !dive.isGrowth() && now.failed(dive)).isPresent()
+                && now.hasChangedSinceRun()) {
+            return offerToMoveOn("Okay, I see the change. Shall I run it again?");
+        }
         Reply next = followUp(objection);
-        if (!next.words().isEmpty() || awaitsAnswer()) {
+        if (!next.words().isEmpty()) {
             return next;
         }
-        Reply instruction = now.step() == DesignPhase.DESIGN
-                ? instruct(Move.ANSWER, "draw", "Put that in your drawing, and tell me when you want me to try it.")
+        if (now.takesPredictions() && now.step() == DesignPhase.DEEP_DIVE) {
+            return onward(Move.ANSWER).after("Okay.");
+        }
+        Reply instruction = now.step() == DesignPhase.DESIGN && !now.hasDrawn()
+                ? instruct(Move.ANSWER, "draw", "Put that on the board, and tell me when you want me to try it.")
                 : onward(Move.ANSWER);
-        boolean thinksAloud =
-                !message.isLong() && (now.step() == DesignPhase.CLARIFY || now.step() == DesignPhase.DESIGN);
-        return thinksAloud || transcript().has(instruction.topic()) ? next : instruction.after("Okay.");
+        boolean isDue = message.isLong() && !transcript().has(instruction.topic());
+        return isDue
+                ? instruction.after("Okay.")
+                : answer(transcript().vary("Okay.", "Got it.", "I'm with you.", "Go on."));
+    }
+
+    static Reply offerToMoveOn(String words) {
+        return instruct(Move.ANSWER, ONWARD, words);
+    }
+
+    /// Whether a yes to a line with this topic moves on.
+    static boolean offersToMoveOn(Topic topic) {
+        return topic instanceof Topic.Instruction(String id) && id.startsWith(ONWARD);
     }
 
     /// Whether the candidate's statements answer a question, rather than being thoughts while they work.
@@ -183,9 +213,9 @@ record DesignReplies(DesignSession now, Duration left, Optional<DrawingCheck> ch
         return next.words().isEmpty() ? onward(Move.ANSWER) : next;
     }
 
-    /// Says how to go on from here.
+    /// Offers to go on from here.
     private Reply onward(Move move) {
-        Reply nextQuestion = instruct(move, "next", "Go on to the next question when you're ready.");
+        Reply nextQuestion = instruct(move, ONWARD, "Ready for the next question?");
         if (now.openInvariant().isPresent()) {
             return nextQuestion;
         }
@@ -196,23 +226,20 @@ record DesignReplies(DesignSession now, Duration left, Optional<DrawingCheck> ch
                 .filter(dive -> !dive.isGrowth() && now.failed(dive))
                 .isPresent();
         return switch (now.step()) {
-            case CLARIFY ->
-                instruct(move, "clarify", "If you have what you need, press “I know enough,” and we'll size it first.");
-            case ESTIMATE ->
-                instruct(move, "estimate", "Write your math down and press “Done estimating,” and I'll go through it.");
+            case CLARIFY -> instruct(move, ONWARD + "-estimate", "Do you have what you need to move on?");
+            case ESTIMATE -> instruct(move, ONWARD + "-design", "Do you want to move on to the design?");
             case DESIGN ->
-                failed
-                        ? instruct(move, "run", "Run it again, and let's see.")
-                        : instruct(
-                                move,
-                                "deep-dive",
-                                "When you're ready, move on to my questions, and we'll break something.");
+                instruct(move, ONWARD + "-run", failed ? "Shall I run it again?" : "Shall I try your design?");
             case DEEP_DIVE, WRAP_UP -> {
                 if (!awaitsAnswer()) {
-                    yield instruct(move, "predict", "Enter your prediction and run it, or skip this one.");
+                    yield instruct(
+                            move,
+                            ONWARD + "-fault",
+                            "Give me numbers if you want to predict it. Or shall I just run it?");
                 }
                 yield failed
-                        ? instruct(move, "fix", "Change your design and run it again, or go on to the next question.")
+                        ? instruct(
+                                move, "fix", "You can change your design and have me run it again, or we can move on.")
                         : nextQuestion;
             }
         };

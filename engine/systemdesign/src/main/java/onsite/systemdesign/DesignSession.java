@@ -2,11 +2,16 @@ package onsite.systemdesign;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import onsite.catalog.yaml.ErrorSink;
 import onsite.coach.memory.Rating;
 import onsite.coach.session.SessionResult;
@@ -15,14 +20,19 @@ import onsite.coach.session.TimedEvent;
 import onsite.exercise.interview.Grade;
 import onsite.exercise.interview.Level;
 import onsite.interviewer.Line;
+import onsite.interviewer.Observation;
 import onsite.interviewer.SavedLines;
 import onsite.rubrics.Turn.Probe;
+import onsite.simulation.design.Architecture;
 import onsite.systemdesign.compat.DesignRuleVersion;
 
 /// The current state of one interview, for pages and graders to read. [DesignEventReplayer] rebuilds it from the
 /// interview's [DesignEvent]s.
 public final class DesignSession implements SessionState {
     private static final int MINUTES_MAX = 600;
+
+    /// Marks the keys in [#measure] that belong to [#withoutNotedSettings].
+    static final String UNNOTED = "unnoted ";
 
     private final DesignInterview interview;
     private final DesignEvent.Begin first;
@@ -36,6 +46,11 @@ public final class DesignSession implements SessionState {
     private final WalkthroughQuiz practice;
     private final WalkthroughQuiz noQuiz = new WalkthroughQuiz(List.of(), 0);
     private final DesignProgress progress;
+    private final List<TimedEvent<DesignEvent>> events;
+    private final SavedLines saved;
+
+    /// Reading a drawing takes milliseconds, and a page needs the result many times.
+    private final Map<List<Object>, Optional<UnderstoodDesign>> understood = new ConcurrentHashMap<>();
 
     /// @param predicted the candidate's predictions, by metric name
     /// @param unmet a hint about a [RequestPathRequirement] that the design didn't meet, or empty
@@ -49,6 +64,8 @@ public final class DesignSession implements SessionState {
     /// @param events the first must be a [DesignEvent.Begin]
     public DesignSession(DesignInterview interview, List<TimedEvent<DesignEvent>> events, SavedLines saved) {
         this.interview = interview;
+        this.events = List.copyOf(events);
+        this.saved = saved;
         transcript = new DesignTranscript(saved);
         first = (DesignEvent.Begin) events.getFirst().event();
         began = events.getFirst().at();
@@ -90,7 +107,14 @@ public final class DesignSession implements SessionState {
 
     /// Empty for repairs, and for older interviews.
     public List<Invariant> invariants() {
-        return rules().asksEverything() ? interview.notes().invariants() : List.of();
+        if (!rules().asksEverything()) {
+            return List.of();
+        }
+        Stream<Invariant> lag = understood().stream()
+                .flatMap(design -> design.replicasRead().stream())
+                .limit(1)
+                .map(Invariant::aboutLagOf);
+        return Stream.concat(interview.notes().invariants().stream(), lag).toList();
     }
 
     /// The invariant that the interviewer is asking about, at the start of the wrap-up.
@@ -156,6 +180,19 @@ public final class DesignSession implements SessionState {
         return verdict + MetricFormat.sentence(MetricFormat.clause(dive, outcome, interview.objectives(dive), scale));
     }
 
+    /// Sentences about the busiest parts in a run.
+    String cause(DiveRun run) {
+        String busiest = run.outcome().busy().entrySet().stream()
+                .sorted(Map.Entry.<String, Double>comparingByValue()
+                        .reversed()
+                        .thenComparing(Map.Entry.comparingByKey()))
+                .limit(2)
+                .map(part -> "%s was %s busy"
+                        .formatted(MetricFormat.label(part.getKey()), MetricFormat.share(part.getValue())))
+                .collect(Collectors.joining(", and "));
+        return (faultTargets().orElse("") + " " + busiest + ".").strip();
+    }
+
     public boolean failed(DeepDiveQuestion dive, DiveRun run) {
         return !run.unmet().isEmpty() || !run.outcome().survives(interview.objectives(dive), scale);
     }
@@ -187,29 +224,138 @@ public final class DesignSession implements SessionState {
     }
 
     RequiredEstimates groundwork() {
-        return groundwork(estimatesBeforeDrawing());
+        return groundwork(countedEstimates());
     }
 
     /// Whether the candidate calculated enough before drawing for the design to count.
     public boolean didGroundwork() {
-        return isRepair() || groundwork().isDone();
+        return isRepair() || rules().takesNotes() || groundwork().isDone();
     }
 
-    Map<String, String> estimatesBeforeDrawing() {
-        return progress.beforeDrawing.orElseGet(progress::snapshot).estimates();
+    /// Whether a simulation has shown the load, so that an estimate would come too late.
+    public boolean areEstimatesFrozen() {
+        return rules().takesNotes() && progress.frozen.isPresent();
     }
 
-    Set<String> askedBeforeDrawing() {
-        return progress.beforeDrawing.orElseGet(progress::snapshot).asked();
+    /// Completes “before”, for the moment up to which questions and estimates count.
+    String deadline(String ofEarlierRules) {
+        return rules().takesNotes() ? "the first simulation" : ofEarlierRules;
     }
 
-    Instant drawingBegan() {
-        return progress.beforeDrawing.orElseGet(progress::snapshot).at();
+    Map<String, String> countedEstimates() {
+        return progress.frozen.orElseGet(progress::snapshot).estimates();
+    }
+
+    Set<String> countedQuestions() {
+        return progress.frozen.orElseGet(progress::snapshot).asked();
+    }
+
+    Instant frozenAt() {
+        return progress.frozen.orElseGet(progress::snapshot).at();
     }
 
     /// Returns the design, ready to simulate; empty if it's invalid.
     public Optional<CandidateDesign> drawn(ErrorSink mistakes) {
-        return CandidateDesign.read(progress.drawing, interview, scale, interpretsDrawings(), mistakes);
+        if (!rules().takesNotes()) {
+            return new LiteralDrawings(interview, scale).read(progress.drawing, interpretsDrawings(), mistakes);
+        }
+        return understood()
+                .or(() -> UnderstoodDesign.of(progress.drawing, progress.stated, interview, scale, mistakes))
+                .map(design ->
+                        design.design().missing(review().unanswered(design)).missing(progress.unbacked));
+    }
+
+    /// Empty if the drawing is invalid, or the interview ended under earlier rules.
+    public Optional<UnderstoodDesign> understood() {
+        return rules().takesNotes() ? understood(progress.drawing, progress.stated) : Optional.empty();
+    }
+
+    private Optional<UnderstoodDesign> understood(String drawing, StatedRoutes stated) {
+        return understood.computeIfAbsent(
+                List.of(drawing, stated), _ -> UnderstoodDesign.of(drawing, stated, interview, scale, (_, _) -> {}));
+    }
+
+    /// The calls by request type, with only the candidate's own settings. Empty if the drawing is invalid.
+    Optional<Architecture> asMeant() {
+        return rules().takesNotes()
+                ? understood().map(UnderstoodDesign::asMeant)
+                : new LiteralDrawings(interview, scale).asDrawn(progress.drawing);
+    }
+
+    /// Whether another run would simulate a different design than the last one.
+    public boolean hasChangedSinceRun() {
+        Optional<Architecture> then = progress.lastRun
+                .flatMap(run -> understood(run.drawing(), run.stated()))
+                .map(UnderstoodDesign::asMeant);
+        return !then.equals(asMeant());
+    }
+
+    /// The same interview, as if a model had noted no setting that helps the design.
+    DesignSession withoutNotedSettings() {
+        var plain = new DesignSession(interview, events, saved);
+        plain.progress.stated = progress.stated.without(new ModelClaims(this).settings()::contains);
+        if (!progress.measuredUnnoted.isEmpty()) {
+            plain.progress.measured.clear();
+            plain.progress.measured.putAll(progress.measuredUnnoted);
+        }
+        return plain;
+    }
+
+    /// The same interview, if the candidate's words don't say where the data goes.
+    DesignSession withoutNotedWrites() {
+        var plain = new DesignSession(interview, events, saved);
+        plain.progress.unbacked = List.of(RequestPathRequirement.vital(
+                "What's read has been written",
+                "You never said how your data gets there.",
+                "For each write, say which store it goes to, and when the caller gets its answer."));
+        return plain;
+    }
+
+    public ReadBack review() {
+        return new ReadBack(this, progress);
+    }
+
+    public Observations observations() {
+        return progress.observations;
+    }
+
+    /// Whether the candidate has dealt with a topic in words.
+    boolean isCovered(String topic) {
+        return discussion.noticed(topic)
+                || progress.observations.description(topic).isPresent();
+    }
+
+    int countExplanations() {
+        return (int) discussion.messages().stream()
+                .filter(message -> !message.asks())
+                .count();
+    }
+
+    /// Whether the open deep dive has a fault whose result the candidate hasn't seen.
+    public boolean takesPredictions() {
+        return discussed()
+                .filter(dive -> dive.event().isPresent() && !progress.runs.hasShown(dive))
+                .isPresent();
+    }
+
+    /// The predictions to store with the next run. Only the first one has any.
+    public Map<String, String> predictionsFor(DeepDiveQuestion dive) {
+        return progress.runs.first(dive).isEmpty() ? progress.observations.predicted(dive) : Map.of();
+    }
+
+    /// What a repair has to know about the design, besides its drawing.
+    public List<DesignEvent> eventsForRepair() {
+        List<DesignEvent> copied = new ArrayList<>();
+        understood().ifPresent(design -> {
+            design.routes().forEach((request, steps) -> {
+                if (design.meant().isStated(request)) {
+                    copied.add(new DesignEvent.Walk(new DesignEvent.Route(request, steps)));
+                }
+            });
+            progress.stated.decisions().forEach(each -> copied.add(new DesignEvent.Settle(each)));
+            copied.add(review().confirmation(false));
+        });
+        return copied;
     }
 
     public boolean hasDrawn() {
@@ -221,6 +367,14 @@ public final class DesignSession implements SessionState {
     /// Runs all scored simulations on the current design, for [DesignEvent.Measure]. Takes seconds. Empty
     /// if the design can't run.
     public Map<String, SimulationOutcome> measure() {
+        var outcomes = new LinkedHashMap<>(measureOnce());
+        if (!isRepair() && !new ModelClaims(this).settings().isEmpty()) {
+            withoutNotedSettings().measureOnce().forEach((key, outcome) -> outcomes.put(UNNOTED + key, outcome));
+        }
+        return outcomes;
+    }
+
+    private Map<String, SimulationOutcome> measureOnce() {
         List<DeepDiveQuestion> faults = interview.faults().stream()
                 .filter(dive -> isRepair() || progress.runs.tried(dive))
                 .toList();
@@ -271,18 +425,18 @@ public final class DesignSession implements SessionState {
         return transcript;
     }
 
-    /// Those of today, unless it's a repair, or ended in an earlier version.
+    /// Those of today, unless it ended in an earlier version.
     DesignRuleVersion rules() {
         return progress.rules;
     }
 
     /// Whether it began in an earlier version, and needs a [DesignEvent.Upgrade] to go on.
     public boolean isOutdated() {
-        return !isOver() && !isRepair() && rules() != DesignRuleVersion.CURRENT;
+        return !isOver() && !rules().takesNotes();
     }
 
     public boolean wasUpgraded() {
-        return rules() != DesignRuleVersion.of(first.conversation());
+        return rules() != DesignRuleVersion.of(first.conversation(), first.observations());
     }
 
     /// Whether the strong answers wait for the reader's follow-up questions.
@@ -328,6 +482,38 @@ public final class DesignSession implements SessionState {
     /// The candidate's calculations, by estimate id.
     public Map<String, String> estimates() {
         return Collections.unmodifiableMap(progress.estimates);
+    }
+
+    /// The same, with those that are only proposed.
+    Map<String, String> heardEstimates() {
+        var all = new LinkedHashMap<>(progress.estimates);
+        progress.observations.proposedEstimates().forEach(each -> all.put(each.id(), each.calculation()));
+        return all;
+    }
+
+    public boolean hasAllEstimates() {
+        return missingEstimates().isEmpty();
+    }
+
+    /// The estimates that would earn a point, and that the interviewer hasn't heard.
+    List<Estimate> missingEstimates() {
+        return interview.estimates().stream()
+                .filter(each -> interview.counts(each)
+                        && heardEstimates().getOrDefault(each.id(), "").isBlank())
+                .toList();
+    }
+
+    /// An estimate's result, such as `7,083/s`; empty if the calculation has none.
+    public String resultOf(Observation.Estimate heard) {
+        return interview.estimates().stream()
+                .filter(each -> each.id().equals(heard.id()))
+                .flatMap(each ->
+                        EstimateReading.of(heard.calculation(), each, Map.of())
+                                .result(Map.of())
+                                .map(each::words)
+                                .stream())
+                .findFirst()
+                .orElse("");
     }
 
     /// The design without positions, so moving a part doesn't change it.

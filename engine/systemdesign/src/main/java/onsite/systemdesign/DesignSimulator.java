@@ -119,7 +119,7 @@ public record DesignSimulator(DesignInterview interview, ScaleParameters scale, 
                 case Deployment.Cluster cluster -> hasRoom && cluster.replicas() > 0;
                 case Deployment.Managed _, Deployment.Scheduled _ -> true;
             };
-            if (part.cost().orElse(0.0) > 0 && !isSafe) {
+            if (part.cost().orElse(0.0) > 0 && !isSafe && !grows(part)) {
                 SimulationOutcome outcome = run(FaultFactory.machineLost(design, part), 1);
                 if (outcome.errors() > MACHINE_ERRORS
                         || (FaultFactory.hasUnreplicatedShards(part) && outcome.errors() > 0)
@@ -130,6 +130,11 @@ public record DesignSimulator(DesignInterview interview, ScaleParameters scale, 
             }
         }
         return Optional.empty();
+    }
+
+    private boolean grows(Component part) {
+        return part.deployment() instanceof Deployment.Managed
+                || drawing.elastic().contains(part.name());
     }
 
     /// A lost machine isn't to blame for an objective that the design misses anyway.
@@ -186,8 +191,7 @@ public record DesignSimulator(DesignInterview interview, ScaleParameters scale, 
         boolean pilesUp = false;
         boolean isTransient = event >= 0 && fault.hit().isEmpty();
         boolean isAllManaged = demand.callersFirst().stream()
-                .allMatch(each -> each.deployment() instanceof Deployment.Managed
-                        || each.cost().orElse(0.0) == 0);
+                .allMatch(each -> grows(each) || each.cost().orElse(0.0) == 0);
         for (Component each : design.components().values()) {
             String name = each.name().replace(InjectedFault.HOT, "").replace(InjectedFault.OTHERS, "");
             double measured = after.component(each.name()).utilization();
@@ -197,7 +201,7 @@ public record DesignSimulator(DesignInterview interview, ScaleParameters scale, 
             double share = each.blocking() || isTransient ? Math.max(needed, measured) : needed;
             pilesUp |= share > 1 && required.rate(each.name()) > 0;
             // A managed service grows with the traffic, so it only limits a sudden surge.
-            boolean grows = each.deployment() instanceof Deployment.Managed && share <= 1 && !isTransient;
+            boolean grows = grows(each) && share <= 1 && !isTransient;
             if (share > most && (!grows || isAllManaged)) {
                 most = share;
                 bottleneck = name;
@@ -237,26 +241,31 @@ public record DesignSimulator(DesignInterview interview, ScaleParameters scale, 
     }
 
     /// Returns the p99 time to finish all work, for the slowest request type. Work for a hung component is expected
-    /// to wait. A backlog may outlast the run, so its drain time is calculated.
+    /// to wait.
     private static double freshness(InjectedFault fault, PhaseReport after) {
         if (fault.hangs()) {
             return 0;
         }
-        Architecture design = fault.design();
-        boolean isBulk = fault.burst().filter(InjectedFault.Burst::bulk).isPresent();
-        List<RequestKind> urgent =
-                design.requests().stream().skip(isBulk ? 1 : 0).toList();
-        double backlog = 0;
-        if (fault.burst().isPresent()) {
-            Component workers = design.component(fault.burst().get().component());
-            boolean isShared = urgent.stream()
-                    .anyMatch(kind -> OfferedLoad.of(design, kind.name()).rate(workers.name()) > 0.05 * rate(kind));
-            backlog = isShared ? fault.burst().get().jobs() * workers.service().mean() / workers.servers() : 0;
-        }
-        return urgent.stream()
+        return urgent(fault).stream()
                 .map(kind -> after.request(kind.name()))
                 .filter(answers -> answers.throughput() > 0)
                 .mapToDouble(answers -> answers.done(99))
-                .reduce(backlog, Math::max);
+                .reduce(backlog(fault), Math::max);
+    }
+
+    private static List<RequestKind> urgent(InjectedFault fault) {
+        boolean isBulk = fault.burst().filter(InjectedFault.Burst::bulk).isPresent();
+        return fault.design().requests().stream().skip(isBulk ? 1 : 0).toList();
+    }
+
+    /// The seconds that urgent work waits behind a burst. That may outlast the run, so it's calculated.
+    static double backlog(InjectedFault fault) {
+        if (fault.burst().isEmpty()) {
+            return 0;
+        }
+        Component workers = fault.design().component(fault.burst().get().component());
+        boolean isShared = urgent(fault).stream()
+                .anyMatch(kind -> OfferedLoad.of(fault.design(), kind.name()).rate(workers.name()) > 0.05 * rate(kind));
+        return isShared ? fault.burst().get().jobs() * workers.service().mean() / workers.servers() : 0;
     }
 }

@@ -5,7 +5,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import onsite.interviewer.CountedHelp;
 import onsite.interviewer.Line;
@@ -21,7 +20,6 @@ import onsite.interviewer.Transcript;
 /// is [#unsaved] until the caller has stored it. From then on, the stored lines take its place.
 public final class DesignTranscript {
     private final List<Line> lines = new ArrayList<>();
-    private final List<Instant> times = new ArrayList<>();
     private final List<Help> help = new ArrayList<>();
     private final CountedHelp counted = new CountedHelp();
     private final SavedLines saved;
@@ -40,38 +38,37 @@ public final class DesignTranscript {
     }
 
     /// Replays the event at this position.
-    void during(int position, Runnable replay, Supplier<Instant> at) {
+    void during(int position, Runnable replay) {
         event = position;
         saved.lines().stream().filter(each -> each.after() == position).forEach(each -> due.add(each.line()));
         replay.run();
         while (!due.isEmpty()) {
-            add(due.remove(), at.get());
+            add(due.remove());
         }
     }
 
     /// Adds what the interviewer says about the current event.
-    void say(Reply reply, Instant at) {
+    void say(Reply reply) {
         if (event >= saved.events()) {
-            add(Line.of(reply), at);
+            add(Line.of(reply));
             unsaved.add(SaidLine.plain(event, "", Line.of(reply)));
         } else if (!due.isEmpty()) {
-            add(due.remove(), at);
+            add(due.remove());
         }
     }
 
-    void add(Line line, Instant at) {
+    void add(Line line) {
         lines.add(line);
-        times.add(at);
     }
 
     void add(DesignEvent.Talk talk, Instant at) {
         Reply reply = talk.reply();
         if (talk.isMessage()) {
-            add(Line.candidate(talk.text(), reply), at);
+            add(Line.candidate(talk.text(), reply));
         }
         Line line = Line.of(reply, " ");
         if (!line.words().isEmpty()) {
-            add(line, at);
+            add(line);
         } else if (!talk.isMessage()) {
             finishSpeech();
         }
@@ -100,12 +97,6 @@ public final class DesignTranscript {
                 .filter(i -> !lines.get(i).byCandidate())
                 .max()
                 .orElse(0);
-    }
-
-    /// The number of lines before the interviewer's latest exchange.
-    public int countEarlier() {
-        Instant latest = times.get(latest());
-        return (int) times.stream().takeWhile(latest::isAfter).count();
     }
 
     /// In order.

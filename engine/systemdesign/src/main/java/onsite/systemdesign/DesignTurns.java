@@ -15,7 +15,7 @@ import onsite.rubrics.TurnRequest;
 /// Builds the request that asks a language model what the interviewer does next.
 ///
 /// The model gets the prepared questions without their answers, and private notes about the current step. It never
-/// sees the reference drawing, or a deep dive that hasn't been asked.
+/// sees the reference drawing, or a fault that hasn't been asked about.
 public final class DesignTurns {
     /// Stands for every question that the problem itself answers.
     static final String STATEMENT = "the-statement";
@@ -28,7 +28,13 @@ public final class DesignTurns {
         now.interview().facts(now.level()).forEach(fact -> facts.put(fact.id(), String.join(" ", fact.asks())));
         facts.put(STATEMENT, "Any other question that the statement itself answers.");
         return new TurnRequest(
-                now.interview().problem(), facts, topics(now), notes(now), work(now), conversation(now, message));
+                now.interview().problem(),
+                facts,
+                topics(now),
+                notes(now),
+                work(now),
+                conversation(now, message),
+                new DesignListener(now).listenFor());
     }
 
     /// The same, with the clock and the simulation's finding.
@@ -38,7 +44,13 @@ public final class DesignTurns {
         moment.check().ifPresent(check -> notes.put("judge", check.finding()));
         notes.put("clock", SmallTalk.timeLeft(moment.left()));
         return new TurnRequest(
-                plain.statement(), plain.facts(), plain.topics(), notes, plain.work(), plain.conversation());
+                plain.statement(),
+                plain.facts(),
+                plain.topics(),
+                notes,
+                plain.work(),
+                plain.conversation(),
+                plain.listenFor());
     }
 
     /// For checking the turn of an app, which may report a deep dive as covered before it's asked.
@@ -50,20 +62,23 @@ public final class DesignTurns {
             }
         }
         return new TurnRequest(
-                request.statement(), request.facts(), topics, request.notes(), request.work(), request.conversation());
+                request.statement(),
+                request.facts(),
+                topics,
+                request.notes(),
+                request.work(),
+                request.conversation(),
+                request.listenFor());
     }
 
     private static SequencedMap<String, String> notes(DesignSession now) {
         DesignInterview interview = now.interview();
         var notes = new LinkedHashMap<String, String>();
-        notes.put(
-                "step",
-                now.step().label()
-                        + ". The candidate moves on with a button. The program asks about failures later, so bring up none yourself.");
+        notes.put("step", now.step().label() + ". The program asks about failures later, so bring up none yourself.");
+        notes.put("moveOn", whatMovingOnDoes(now));
         notes.put(
                 "page",
-                "An estimate counts once it's in its field. If they say a calculation with its result and unit,"
-                        + " the program fills the field in and reads it back."
+                "They see your notes under “What I heard”, and can correct them there. Saying something is enough, so never send them to a field or a button."
                         + " On the whiteboard, they double-click to add a part, and drag from a dot on its edge to connect it.");
         if (now.step().compareTo(DesignPhase.DESIGN) >= 0) {
             notes.put(
@@ -77,14 +92,39 @@ public final class DesignTurns {
         }
         now.discussed().ifPresent(dive -> {
             notes.put("strong answer", now.scale().fill(now.fitted(dive).strong()));
-            notes.put("pace", "After at most six questions about this, send them on to the next question.");
+            notes.put("pace", "After at most six questions about this, move on.");
         });
         now.openInvariant().ifPresent(invariant -> {
             notes.put("strong answer", now.scale().fill(invariant.note()));
-            notes.put("pace", "After at most two questions about this, send them on to the next question.");
+            notes.put("pace", "After at most two questions about this, move on.");
         });
-        notes.put("judge", "The current drawing hasn't been checked.");
+        notes.put(
+                "judge",
+                now.hasRun() && !now.hasChangedSinceRun()
+                        ? "“work” has what the simulator found. Explaining what it did and why is no help (0), as long as you don't name the fix."
+                        : "The current drawing hasn't been checked.");
         return notes;
+    }
+
+    private static String whatMovingOnDoes(DesignSession now) {
+        if (now.review().pending().isPresent()) {
+            return "The program has said their design back, and asks its open questions itself. Just note their answers, and acknowledge a correction."
+                    + " Once they agree that it's right, or want to go on, moving on runs the simulation.";
+        }
+        if (now.takesPredictions()) {
+            return "It runs the simulation. Ask once for any prediction in listenFor that's missing, and move on as soon as they've given them all.";
+        }
+        if (now.discussed().filter(dive -> !dive.isGrowth() && now.failed(dive)).isPresent()) {
+            return "It runs the simulation again if they've changed the design, in words or on the board, and otherwise opens the next question.";
+        }
+        return switch (now.step()) {
+            case CLARIFY, ESTIMATE -> "It opens the next stage. They may also start drawing at any time.";
+            case DESIGN -> "The program says their design back, and tests it. Move on when they say that it's done.";
+            case DEEP_DIVE, WRAP_UP ->
+                now.isWrappingUp() && now.openInvariant().isEmpty()
+                        ? "Nothing. They end the interview with a button."
+                        : "It opens the next question. Also move on once you have no more questions about this one.";
+        };
     }
 
     private static SequencedMap<String, String> topics(DesignSession now) {
@@ -104,10 +144,21 @@ public final class DesignTurns {
     }
 
     private static String work(DesignSession now) {
-        return now.drawing().strip()
-                + now.discussed()
-                        .flatMap(dive -> now.last(dive).map(run -> "\nSimulated: " + now.result(dive, run)))
-                        .orElse("");
+        List<String> parts = new ArrayList<>(List.of(now.drawing().strip()));
+        if (now.hasRun() || now.review().pending().isPresent()) {
+            now.understood().ifPresent(design -> {
+                parts.add("How the simulator runs it:\n" + new RouteWording(design, now.scale()).all());
+                design.decisions().forEach(each -> parts.add(each.sentence()));
+            });
+        }
+        now.discussed()
+                .ifPresent(dive -> now.last(dive).ifPresent(run -> {
+                    parts.add("Simulated: " + now.result(dive, run) + " " + now.cause(run));
+                    now.drawn((_, _) -> {})
+                            .flatMap(design -> design.limit(run.outcome()))
+                            .ifPresent(parts::add);
+                }));
+        return String.join("\n", parts);
     }
 
     /// The note fields come first, so that the model can quote from them.

@@ -61,7 +61,7 @@ public final class DiagramEditor {
         DiagramEditor drawn = of(text);
         String name = drawn.unused(part.component());
         drawn.insert(scalar(name), isSketch);
-        caller.ifPresent(from -> drawn.call(from, name, part.isAsynchronous()));
+        caller.ifPresent(from -> drawn.call(from, name, part.isAsynchronous() && !isSketch));
         if (caller.isEmpty() && !kind.isEmpty()) {
             put(child(child(drawn.root, "requests"), kind), "entry", scalar(name));
         }
@@ -121,7 +121,9 @@ public final class DiagramEditor {
     public record Added(String text, String name) {}
 
     /// Adds a call, or removes it if there is one.
-    public static String connect(String text, String from, String to) {
+    ///
+    /// @param isSketch whether it's for an interview, where only the candidate decides who waits
+    public static String connect(String text, String from, String to, boolean isSketch) {
         DiagramEditor drawn = of(text);
         drawn.component(to);
         if (from.equals(to)) {
@@ -131,7 +133,7 @@ public final class DiagramEditor {
             removeCalls(drawn.component(from), to);
         } else {
             ComponentKind kind = DiagramShapeExtractor.named(text, to).type().kind();
-            drawn.call(from, to, kind == ComponentKind.QUEUE || kind == ComponentKind.WORKER);
+            drawn.call(from, to, !isSketch && (kind == ComponentKind.QUEUE || kind == ComponentKind.WORKER));
         }
         return drawn.text();
     }

@@ -80,7 +80,7 @@ public record DrawingAnnotations(String drawing) {
     }
 
     /// The whiteboard itself fills in the product that a name mentions, and a schedule.
-    private static boolean isWritten(Shape shape, String key) {
+    static boolean isWritten(Shape shape, String key) {
         return !shape.setting(key).isBlank()
                 && switch (key) {
                     case "product" ->

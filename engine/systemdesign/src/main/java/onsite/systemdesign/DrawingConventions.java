@@ -8,17 +8,47 @@ import onsite.simulation.design.Call;
 import onsite.simulation.design.Component;
 import onsite.simulation.design.ComponentKind;
 import onsite.simulation.design.CycleResolver;
+import onsite.simulation.design.RequestKind;
 
 /// Turns the arrows that people draw into the calls that they mean. On a whiteboard, an arrow may show who asks, or
-/// where the data goes, and nobody draws a cache miss. Each reading comes with a remark, so that it can be corrected.
+/// where the data goes, and nobody draws a cache miss. The result is a guess, which the interviewer says back.
 final class DrawingConventions {
     /// @param design without cycles
     record Reading(Architecture design, List<String> remarks, Set<String> bypassed) {}
 
     private DrawingConventions() {}
 
-    static Reading read(Architecture drawn, DesignInterview interview, ScaleParameters scale) {
-        var drawing = new InterpretedDrawing(drawn, interview, scale);
+    /// Also picks the entrance of each request, if the clients have several.
+    static Reading read(Cast cast, DrawnArrows written, DesignInterview interview, ScaleParameters scale) {
+        Architecture best = cast.design();
+        for (RequestKind type : cast.design().requests()) {
+            for (String entrance : cast.entrances()) {
+                if (entrance.equals(type.entry())) {
+                    continue;
+                }
+                Architecture other =
+                        best.withRequests(each -> each.name().equals(type.name()) ? each.enteringAt(entrance) : each);
+                int gain = unmet(best, written, interview, scale) - unmet(other, written, interview, scale);
+                boolean isUnused = cast.ownEntrances().contains(entrance)
+                        && best.requests().stream()
+                                .noneMatch(each -> each.entry().equals(entrance));
+                if (gain > 0 || (gain == 0 && (isUnused || written.names(type.name(), RouteStep.CLIENTS, entrance)))) {
+                    best = other;
+                }
+            }
+        }
+        return read(best, written, interview, scale);
+    }
+
+    private static int unmet(
+            Architecture drawn, DrawnArrows written, DesignInterview interview, ScaleParameters scale) {
+        return new InterpretedDrawing(drawn, written, interview, scale)
+                .unmet(read(drawn, written, interview, scale).design())
+                .size();
+    }
+
+    static Reading read(Architecture drawn, DrawnArrows written, DesignInterview interview, ScaleParameters scale) {
+        var drawing = new InterpretedDrawing(drawn, written, interview, scale);
         new ArrowDirections(drawing).apply();
         drawing.change(CycleResolver.resolve(drawing.design()));
         new BackgroundArrows(drawing).apply();

@@ -15,6 +15,29 @@ import onsite.simulation.design.RequestKind;
 final class DrawingDescription {
     private DrawingDescription() {}
 
+    /// The routes, and only those settings that the candidate set. A model's notes aren't the candidate's words.
+    static String of(UnderstoodDesign design, String drawing, ScaleParameters scale) {
+        List<String> lines = new ArrayList<>(List.of(new RouteWording(design, scale).all()));
+        for (DiagramShapeExtractor.Shape shape : design.meant().drawn().shapes()) {
+            for (DiagramShapeExtractor.Arrow arrow : shape.arrows()) {
+                String fallback =
+                        arrow.setting("fallback").isEmpty() ? "" : ", falling back to " + arrow.setting("fallback");
+                if (!arrow.policy().isEmpty() || !fallback.isEmpty()) {
+                    lines.add("Set on the arrow from %s to %s: %s."
+                            .formatted(
+                                    shape.label(),
+                                    MetricFormat.label(arrow.to()),
+                                    (arrow.policy() + fallback).replaceFirst("^, ", "")));
+                }
+            }
+        }
+        design.decisions().stream().filter(each -> !each.isByModel()).forEach(each -> lines.add(each.sentence()));
+        lines.add(new DrawingAnnotations(drawing).all());
+        return String.join("\n", lines).strip();
+    }
+
+    /// For interviews that ended before the interviewer took notes.
+    ///
     /// @param design after [CallsByRequestType#split]
     /// @param drawing its text
     static String of(Architecture design, String drawing) {

@@ -11,13 +11,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.interviewer.CandidateMessage;
 import onsite.interviewer.DialogueAct;
+import onsite.interviewer.Evidence;
 import onsite.interviewer.Line;
 import onsite.interviewer.Move;
 import onsite.interviewer.Observation;
 import onsite.interviewer.Reply;
 import onsite.interviewer.Topic;
 
-/// Finds estimates in the conversation, and says how it read them. It goes by units and words, and never by
+/// Proposes the estimates in a message, and says how it read them. It goes by units and words, and never by
 /// which reading would be right.
 record EstimateListener(DesignSession now) {
 
@@ -37,13 +38,40 @@ record EstimateListener(DesignSession now) {
     private static final double ROUNDED = 1.1;
 
     /// @param estimates empty if the reply asks what the candidate meant
-    record Heard(Reply reply, List<Observation.Estimate> estimates) {}
+    record Heard(Reply reply, List<Observation.Estimate> estimates) {
+        Heard quoting(String message) {
+            return new Heard(
+                    reply,
+                    estimates.stream()
+                            .map(each ->
+                                    new Observation.Estimate(each.id(), each.calculation(), Evidence.proposed(message)))
+                            .toList());
+        }
+    }
 
-    /// Empty if the message has no estimate, or comes in another step.
+    /// Empty if the message has no estimate, or comes too late.
     Optional<Heard> hear(CandidateMessage message) {
-        if (now.isRepair() || now.step() != DesignPhase.ESTIMATE || WANTS_HELP.contains(message.act())) {
+        if (now.isRepair() || now.areEstimatesFrozen() || WANTS_HELP.contains(message.act())) {
             return Optional.empty();
         }
+        Optional<Heard> heard = listen(message).map(it -> it.quoting(message.text()));
+        boolean isExpected = now.step() == DesignPhase.ESTIMATE
+                || now.transcript().all().latest().topic() instanceof Topic.Estimate;
+        // Elsewhere, most numbers are about something else.
+        return isExpected ? heard : heard.filter(this::isNewCalculation);
+    }
+
+    private boolean isNewCalculation(Heard heard) {
+        return heard.estimates().stream()
+                .anyMatch(each -> NumberMention.in(each.calculation()).size() > 1
+                        && now.heardEstimates().getOrDefault(each.id(), "").isBlank());
+    }
+
+    private static Observation.Estimate proposed(String id, String calculation) {
+        return new Observation.Estimate(id, calculation, Evidence.proposed(""));
+    }
+
+    private Optional<Heard> listen(CandidateMessage message) {
         boolean asks = message.act() == DialogueAct.QUESTION;
         try {
             Optional<Heard> clarified =
@@ -106,8 +134,7 @@ record EstimateListener(DesignSession now) {
                 String reasoning = unclear + "\nSo " + picked.get().text();
                 return Optional.of(new Heard(
                         next(List.of(estimate), reasoning).after(words),
-                        List.of(new Observation.Estimate(
-                                estimate.id(), picked.get().calculation()))));
+                        List.of(proposed(estimate.id(), picked.get().calculation()))));
             }
         }
         return Optional.empty();
@@ -141,7 +168,7 @@ record EstimateListener(DesignSession now) {
                 .formatted(to.label(), from.get().label());
         return new Heard(
                 reply(new Topic.Estimate(List.of(from.get().id()), text, false), words),
-                List.of(new Observation.Estimate(from.get().id(), ""), new Observation.Estimate(to.id(), calculation)));
+                List.of(proposed(from.get().id(), ""), proposed(to.id(), calculation)));
     }
 
     /// What the interviewer has said about estimates, newest first.
@@ -242,7 +269,7 @@ record EstimateListener(DesignSession now) {
     }
 
     private String written(Estimate estimate) {
-        return now.estimates().getOrDefault(estimate.id(), "");
+        return now.heardEstimates().getOrDefault(estimate.id(), "");
     }
 
     /// Those that share the most words with the text; empty if none shares any.
@@ -272,8 +299,7 @@ record EstimateListener(DesignSession now) {
             }
             Quantity result = estimate.inUnit(last.result().get());
             Optional<Quantity> kept = summedUp(estimate, reading, result);
-            filed.add(new Observation.Estimate(
-                    estimate.id(), kept.isPresent() ? written(estimate) : reading.calculation()));
+            filed.add(proposed(estimate.id(), kept.isPresent() ? written(estimate) : reading.calculation()));
             sentences.add(READ_BACK.formatted(kept.orElse(result), estimate.label()));
         }
         String words = String.join(" ", sentences);
@@ -290,7 +316,9 @@ record EstimateListener(DesignSession now) {
         if (!hasCalculation(estimate) || NumberMention.in(reading.calculation()).size() > 1) {
             return Optional.empty();
         }
-        return now.grades().stream()
+        return EstimateGrader.ofTexts(
+                        now.interview(), now.scale(), EstimateReading.calculations(now, now.heardEstimates()))
+                .stream()
                 .filter(grade -> grade.estimate().equals(estimate))
                 .flatMap(grade -> grade.written().stream())
                 .filter(written -> CalculationStep.follows(written, result, CalculationStep.ROUNDING))
@@ -306,7 +334,6 @@ record EstimateListener(DesignSession now) {
                 .map(each -> reply(
                         new Topic.Estimate(List.of(each.id()), reasoning, false),
                         "I still need “%s.”".formatted(each.label())))
-                .orElse(reply(
-                        new Topic.Estimate(List.of(), reasoning, false), "Press “Done estimating” when you're ready."));
+                .orElse(reply(new Topic.Estimate(List.of(), reasoning, false), "Is that right?"));
     }
 }

@@ -50,7 +50,7 @@ record FaultWording(DeepDiveQuestion dive, InjectedFault fault) {
                 Optional.of("{result} Where else can you get the data in " + list(deadEnds) + "?"),
                 Optional.of("A cache died with nothing behind it."),
                 ("There's nothing behind %s, so those calls fail instead of reaching a database."
-                                + " Give every cache a store to fall back on, and size that store for the whole load.")
+                                + " Either fall back on a store that's sized for the whole load, or carry on without the cache if a later step makes up for it, such as one that removes duplicates.")
                         .formatted(list(deadEnds)));
     }
 
@@ -97,7 +97,7 @@ record FaultWording(DeepDiveQuestion dive, InjectedFault fault) {
         return ask.substring(0, scenarioEnd) + ". " + sentence + ask.substring(scenarioEnd + 1);
     }
 
-    private static String list(List<String> names) {
+    static String list(List<String> names) {
         List<String> labels = names.stream().map(MetricFormat::label).toList();
         String others = String.join(", ", labels.subList(0, labels.size() - 1));
         return others.isEmpty() ? labels.getLast() : others + " and " + labels.getLast();

@@ -17,13 +17,15 @@ import onsite.simulation.design.OfferedLoad;
 
 /// A drawing while the [DrawingConventions] rewrite it, with their remarks.
 final class InterpretedDrawing {
+    private final DrawnArrows written;
     private final DesignInterview interview;
     private final ScaleParameters scale;
     private final Map<String, Double> rates;
     private final Set<String> remarks = new LinkedHashSet<>();
     private Architecture design;
 
-    InterpretedDrawing(Architecture drawn, DesignInterview interview, ScaleParameters scale) {
+    InterpretedDrawing(Architecture drawn, DrawnArrows written, DesignInterview interview, ScaleParameters scale) {
+        this.written = written;
         design = drawn;
         this.interview = interview;
         this.scale = scale;
@@ -32,6 +34,10 @@ final class InterpretedDrawing {
 
     Architecture design() {
         return design;
+    }
+
+    DrawnArrows written() {
+        return written;
     }
 
     List<String> remarks() {

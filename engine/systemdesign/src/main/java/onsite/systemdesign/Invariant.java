@@ -12,6 +12,7 @@ import java.util.Optional;
 /// @param drawing the rules that find a way for it to happen in a drawing
 public record Invariant(String name, String ask, String note, Optional<String> dive, List<DrawingRule> drawing) {
     static final String TOPIC = "invariant ";
+    static final String LAG = "Replica lag";
 
     public Invariant {
         drawing = List.copyOf(drawing);
@@ -27,7 +28,7 @@ public record Invariant(String name, String ask, String note, Optional<String> d
         if (drawing.isEmpty()) {
             return Optional.empty();
         }
-        return CandidateDesign.asDrawn(session.drawing(), session.interview(), session.scale())
+        return session.asMeant()
                 .flatMap(design -> drawing.stream()
                         .flatMap(rule -> rule.find(design).stream())
                         .findFirst())
@@ -38,5 +39,16 @@ public record Invariant(String name, String ask, String note, Optional<String> d
     public String question(DesignSession session) {
         return risk(session).map(risk -> risk + " ").orElse("")
                 + session.scale().fill(ask);
+    }
+
+    /// Any design that reads from a replica gets this question, although some staleness may be fine.
+    static Invariant aboutLagOf(String replica) {
+        return new Invariant(
+                LAG,
+                "%s runs behind its primary. Somebody reads from it right after a write. What do they see?"
+                        .formatted(MetricFormat.label(replica)),
+                "Reading from the primary after a write works, and so does waiting until the replica has caught up. So does showing why a stale read does no harm here.",
+                Optional.empty(),
+                List.of());
     }
 }

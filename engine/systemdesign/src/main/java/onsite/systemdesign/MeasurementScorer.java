@@ -33,11 +33,15 @@ final class MeasurementScorer {
     private final CandidateDesign drawing;
     private final SimulationOutcome peak;
 
+    /// Present if the results rest on a size that Onsite chose.
+    private final Optional<String> unsized;
+
     MeasurementScorer(DesignSession session, CandidateDesign drawing) {
         this.session = session;
         this.drawing = drawing;
         interview = session.interview();
         peak = session.measuredPeak().orElseThrow();
+        unsized = session.review().unsized().map(MetricFormat::label);
     }
 
     private boolean meets(Measure measure) {
@@ -45,14 +49,15 @@ final class MeasurementScorer {
     }
 
     private boolean keepsUp() {
-        return meets(Measure.ERRORS)
+        return unsized.isEmpty()
+                && meets(Measure.ERRORS)
                 && peak.twice() == 0
                 && peak.capacity() >= peak.load()
                 && drawing.unmet(RequestPathRequirement.PEAK).isEmpty();
     }
 
     private boolean isFast() {
-        return meets(Measure.LATENCY) && meets(Measure.FRESHNESS);
+        return unsized.isEmpty() && meets(Measure.LATENCY) && meets(Measure.FRESHNESS);
     }
 
     private boolean survived(DeepDiveQuestion dive) {
@@ -73,7 +78,16 @@ final class MeasurementScorer {
         return MetricFormat.clause(outcome, interview.objectives(), session.scale());
     }
 
+    private Row unsizedRow(Topic topic) {
+        String measured = "You never said how many machines %s needs, so this would only measure Onsite's guess."
+                .formatted(unsized.orElseThrow());
+        return row(topic, 0, 2, measured, new Flaw("You didn't size your design.", measured, DIVIDE, session.latest()));
+    }
+
     Row peak() {
+        if (unsized.isPresent()) {
+            return unsizedRow(Topic.PEAK);
+        }
         int points = (keepsUp() ? 1 : 0) + (isFast() ? 1 : 0);
         String measured = "At %s requests a second, %s.".formatted(MetricFormat.count(peak.load()), clause(peak));
         Optional<RequestPathRequirement> unmet = drawing.unmet(RequestPathRequirement.PEAK);
@@ -166,6 +180,9 @@ final class MeasurementScorer {
     }
 
     Row machines() {
+        if (unsized.isPresent()) {
+            return unsizedRow(Topic.MACHINES);
+        }
         Optional<Flaw> flaw = session.measured().entrySet().stream()
                 .filter(each -> each.getKey().startsWith(DesignSimulator.MACHINE))
                 .findFirst()
@@ -193,6 +210,9 @@ final class MeasurementScorer {
     }
 
     Row cost() {
+        if (unsized.isPresent()) {
+            return unsizedRow(Topic.COST);
+        }
         double ours = ReferenceDesign.of(interview, session.scale()).drawing().cost();
         boolean affordable = drawing.cost() <= session.budget();
         int points = (affordable ? 1 : 0) + (drawing.cost() <= FRUGAL * ours ? 1 : 0);
@@ -244,11 +264,11 @@ final class MeasurementScorer {
         met.put(HiddenRequirement.PEAK, keepsUp());
         met.put(HiddenRequirement.SPEED, isFast());
         interview.faults().forEach(dive -> met.put(dive.id(), survived(dive)));
-        met.put(HiddenRequirement.COST, drawing.cost() <= session.budget());
+        met.put(HiddenRequirement.COST, unsized.isEmpty() && drawing.cost() <= session.budget());
         return met;
     }
 
-    /// Scores clarifying questions. One counts if it came before the drawing, and the final design meets its
+    /// Scores clarifying questions. One counts if it came in time, and the final design meets its
     /// requirement.
     Row questions() {
         Map<String, Boolean> met = requirementsMet();
@@ -259,7 +279,7 @@ final class MeasurementScorer {
             List<HiddenRequirement> facts = interview.facts(session.level()).stream()
                     .filter(fact -> fact.requirement().equals(Optional.of(requirement.getKey())))
                     .toList();
-            if (facts.stream().anyMatch(fact -> session.askedBeforeDrawing().contains(fact.id()))) {
+            if (facts.stream().anyMatch(fact -> session.countedQuestions().contains(fact.id()))) {
                 asked++;
                 points += requirement.getValue() ? 1 : 0;
             } else if (!facts.isEmpty()) {
@@ -268,7 +288,8 @@ final class MeasurementScorer {
         }
         String measured = "";
         if (asked > 0) {
-            measured += "You asked about %d of %d requirements before you drew".formatted(asked, met.size());
+            measured += "You asked about %d of %d requirements before %s"
+                    .formatted(asked, met.size(), session.deadline("you drew"));
             measured += points < asked ? ", and your design meets %d of these. ".formatted(points) : ". ";
         }
         if (!unasked.isEmpty()) {
@@ -277,10 +298,12 @@ final class MeasurementScorer {
         String headline = "It misses requirements you asked about.";
         String advice = "Check your design against each answer before you call it done.";
         if (asked < QUESTIONS) {
-            headline = "You drew before asking enough questions.";
+            headline = session.rules().takesNotes()
+                    ? "You didn't ask enough questions."
+                    : "You drew before asking enough questions.";
             advice = askAbout(unasked.keySet());
         }
-        Flaw flaw = new Flaw(headline, measured.strip(), advice, session.drawingBegan());
+        Flaw flaw = new Flaw(headline, measured.strip(), advice, session.frozenAt());
         return row(Topic.QUESTIONS, Math.min(QUESTIONS, points), QUESTIONS, measured.strip(), flaw);
     }
 

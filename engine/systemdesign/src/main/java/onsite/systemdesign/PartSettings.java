@@ -20,7 +20,8 @@ import org.yaml.snakeyaml.nodes.NodeTuple;
 /// Changes a part's type or settings, and adds or removes the keys that go with them, so that the design stays
 /// valid. Every method returns the new text, or throws an `IllegalArgumentException` with a sentence.
 ///
-/// @param isSketch whether it's for an interview, which sets hit rates and the size of free components itself
+/// @param isSketch whether it's for an interview, which sets hit rates, and sizes the parts that the candidate leaves
+/// open
 public record PartSettings(boolean isSketch) {
     private static final String ASSUME = "assume";
     private static final Set<String> TEXTS = Set.of("tables", "shardKey", "topics", "note");
@@ -110,12 +111,8 @@ public record PartSettings(boolean isSketch) {
         boolean needsNoSize = type.kind() == ComponentKind.SCHEDULER || type.kind() == ComponentKind.OTHER;
         if (shape.isManaged() || shape.isCluster() || needsNoSize) {
             remove(part, "machines", "servers");
-        } else if (!shape.has("machines") && !shape.has("servers")) {
-            if (type.hasCapacity()) {
-                put(part, "machines", scalar("1"));
-            } else if (!isSketch) {
-                put(part, "servers", scalar("1000"));
-            }
+        } else if (!isSketch && !shape.has("machines") && !shape.has("servers")) {
+            put(part, type.hasCapacity() ? "machines" : "servers", scalar(type.hasCapacity() ? "1" : "1000"));
         }
     }
 

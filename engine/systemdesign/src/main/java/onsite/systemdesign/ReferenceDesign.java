@@ -19,18 +19,7 @@ public record ReferenceDesign(String text, CandidateDesign drawing) {
     public static ReferenceDesign of(DesignInterview interview, ScaleParameters scale) {
         String text = interview.reference().text();
         Architecture design = read(text, interview, scale).architecture();
-        List<Architecture> states = new ArrayList<>(List.of(design));
-        // During a fault that ends and has a deadline of its own, work may pile up.
-        for (DeepDiveQuestion dive : interview.faults()) {
-            dive.event()
-                    .filter(event -> event.lasts().isEmpty() || event.done().isEmpty())
-                    .map(event -> FaultFactory.of(event, design, interview, scale))
-                    .ifPresent(fault -> states.add(fault.afterward()));
-            dive.event()
-                    .flatMap(event -> TrafficBursts.sustained(event, design, interview, scale, 0))
-                    .ifPresent(crowd -> states.add(design.withRequests(
-                            kind -> kind.times(crowd.kinds().contains(kind.name()) ? crowd.factor() : 1))));
-        }
+        List<Architecture> states = states(design, interview, scale);
         List<OfferedLoad> demands = states.stream().map(OfferedLoad::of).toList();
         Map<String, Integer> machines = new HashMap<>();
         for (Component part : design.components().values()) {
@@ -49,7 +38,24 @@ public record ReferenceDesign(String text, CandidateDesign drawing) {
         return new ReferenceDesign(sized, read(sized, interview, scale));
     }
 
-    private static int needed(Component part, List<Architecture> states, List<OfferedLoad> demands) {
+    /// The design at peak, and during each fault that it has to be sized for.
+    static List<Architecture> states(Architecture design, DesignInterview interview, ScaleParameters scale) {
+        List<Architecture> states = new ArrayList<>(List.of(design));
+        // During a fault that ends and has a deadline of its own, work may pile up.
+        for (DeepDiveQuestion dive : interview.faults()) {
+            dive.event()
+                    .filter(event -> event.lasts().isEmpty() || event.done().isEmpty())
+                    .map(event -> FaultFactory.of(event, design, interview, scale))
+                    .ifPresent(fault -> states.add(fault.afterward()));
+            dive.event()
+                    .flatMap(event -> TrafficBursts.sustained(event, design, interview, scale, 0))
+                    .ifPresent(crowd -> states.add(design.withRequests(
+                            kind -> kind.times(crowd.kinds().contains(kind.name()) ? crowd.factor() : 1))));
+        }
+        return states;
+    }
+
+    static int needed(Component part, List<Architecture> states, List<OfferedLoad> demands) {
         double worst = 0;
         for (int i = 0; i < states.size(); i++) {
             // A fault can slow the part down, or replace it with a router that takes no time.

@@ -37,13 +37,17 @@ final class RepeatedEffects {
     /// Finds a write that's retried without an idempotency key.
     static Optional<RequestPathRequirement> unkeyedRetry(Architecture design, DesignInterview interview) {
         return writes(design, interview).stream()
-                .filter(call -> call.patience().retries() > 0 && isUnkeyed(design, call, new HashSet<>()))
+                .filter(call -> isUnkeyedRetry(design, call))
                 .findFirst()
                 .map(call -> RequestPathRequirement.once(
                         fault(interview),
                         "Its retries can do the same work twice.",
                         "A call to %s can go through although it seems to fail, and you retry it without an idempotency key."
                                 .formatted(MetricFormat.label(call.to()))));
+    }
+
+    static boolean isUnkeyedRetry(Architecture design, Call call) {
+        return call.patience().retries() > 0 && isUnkeyed(design, call, new HashSet<>());
     }
 
     /// Whether a call leads to an effect, with no key on the way.

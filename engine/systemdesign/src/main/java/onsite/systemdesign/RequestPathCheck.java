@@ -119,9 +119,19 @@ final class RequestPathCheck {
     private Place entered(Place at) {
         ComponentKind kind = CandidateDesign.kind(design.component(at.component()));
         boolean isUnread = at.passed() == path.size() - 1
-                && readers.filter(load -> load.rate(at.component()) == 0).isPresent();
+                && readers.filter(load -> load.rate(at.component()) == 0).isPresent()
+                && !isCopied(at.component());
         boolean passes = path.get(at.passed()).contains(kind) && !isUnread;
         return new Place(at.component(), at.passed() + (passes ? 1 : 0), at.queued());
+    }
+
+    /// Whether the readers use [LocalCopies] of it, which put no load on it.
+    private boolean isCopied(String part) {
+        return design.components().values().stream()
+                .filter(each -> each.name().endsWith(LocalCopies.SUFFIX))
+                .flatMap(Component::allCalls)
+                .anyMatch(call -> call.to().equals(part)
+                        && need.readBy().filter(call::isFor).isPresent());
     }
 
     private Place next(Place here, String to) {

@@ -87,4 +87,11 @@ public record RequestPathRequirement(
                 .orElseThrow(() -> new IllegalArgumentException(
                         "write a kind of component, such as database, instead of " + word));
     }
+
+    /// A requirement that follows from a design's own data, for a design that misses it.
+    static RequestPathRequirement vital(String says, String missing, String hint) {
+        Optional<String> none = Optional.empty();
+        return new RequestPathRequirement(
+                says, List.of(), Timing.LATER, none, none, Optional.empty(), none, none, Optional.of(missing), hint);
+    }
 }

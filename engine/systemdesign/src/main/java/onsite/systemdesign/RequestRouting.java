@@ -14,6 +14,7 @@ import onsite.simulation.design.Call;
 import onsite.simulation.design.CallStep;
 import onsite.simulation.design.Component;
 import onsite.simulation.design.ComponentKind;
+import onsite.simulation.design.RequestKind;
 
 /// Decides which requests take the arrows that don't name any. One of the [DrawingConventions].
 record RequestRouting(InterpretedDrawing drawing) {
@@ -34,6 +35,7 @@ record RequestRouting(InterpretedDrawing drawing) {
     void apply() {
         drawing.forEachPart(this::skipOperations);
 
+        drawing.forEachPart(this::routeByLabel);
         drawing.forEachPart(this::routeByName);
         drawing.forEachPart(this::skipOtherRoutes);
         drawing.forEachPart(this::keepReadsQuiet);
@@ -120,14 +122,29 @@ record RequestRouting(InterpretedDrawing drawing) {
                 .collect(Collectors.toSet());
     }
 
+    static boolean isGateway(Component part) {
+        return part.is(ComponentKind.BALANCER) || GATEWAY.matcher(part.name()).find();
+    }
+
+    /// An arrow labeled “clicks” only carries clicks.
+    private void routeByLabel(Component part) {
+        for (Call call : part.onwardCalls().filter(RequestRouting::isUnlabeled).toList()) {
+            Set<String> types = drawing.design().requests().stream()
+                    .map(RequestKind::name)
+                    .filter(type -> drawing.written().names(type, part.name(), call.to()))
+                    .collect(Collectors.toSet());
+            if (!types.isEmpty()) {
+                drawing.changeIfHarmless(replacing(part, call, call.withKinds(types)));
+            }
+        }
+    }
+
     /// A load balancer or gateway sends posts to the “Post service”, and reads to the “Read API”.
     private void routeByName(Component gateway) {
         List<Call> routes = gateway.onwardCalls()
                 .filter(call -> isRoute(call) && isUnlabeled(call))
                 .toList();
-        if (routes.size() < 2
-                || !(gateway.is(ComponentKind.BALANCER)
-                        || GATEWAY.matcher(gateway.name()).find())) {
+        if (routes.size() < 2 || !isGateway(gateway)) {
             return;
         }
         for (Call call : routes) {

@@ -14,6 +14,7 @@ import onsite.coach.session.TimedEvent;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.Level;
 import onsite.interviewer.CandidateMessage;
+import onsite.interviewer.Evidence;
 import onsite.interviewer.Move;
 import onsite.interviewer.Reply;
 import onsite.interviewer.TurnDecision;
@@ -22,6 +23,7 @@ import onsite.interviewer.TurnResult;
 import onsite.interviewer.Utterance;
 import onsite.localmodels.models.ModelStore;
 import onsite.localmodels.questions.QuestionMatcher;
+import onsite.rubrics.Turn;
 import onsite.systemdesign.compat.MatchedMessage;
 
 /// Goes through an interview as the pages do, with real runs.
@@ -54,6 +56,7 @@ final class Candidate {
                 "",
                 "",
                 true,
+                false,
                 false));
     }
 
@@ -78,6 +81,7 @@ final class Candidate {
                 "",
                 "",
                 "",
+                false,
                 false,
                 false));
     }
@@ -122,12 +126,12 @@ final class Candidate {
     /// Returns the interviewer's own words.
     String talks(String text) {
         TurnResult turn = turn(text, "", TurnLoop.Model.NONE);
-        DesignEvent.of(turn).forEach(this::does);
+        DesignEvent.of(turn, now()).forEach(this::does);
         return turn.reply().words();
     }
 
     private Candidate takesTurn(String text, String as, TurnLoop.Model model) {
-        DesignEvent.of(turn(text, as, model)).forEach(this::does);
+        DesignEvent.of(turn(text, as, model), now()).forEach(this::does);
         return this;
     }
 
@@ -208,7 +212,10 @@ final class Candidate {
 
     /// @param dive empty for the busiest hour
     Candidate runs(String dive, Map<String, String> predicted) {
-        CandidateDesign drawing = ReferenceDesign.read(now().drawing(), interview, now().scale());
+        CandidateDesign drawing = now().drawn((_, sentence) -> {
+                    throw new AssertionError(sentence);
+                })
+                .orElseThrow();
         var trial = new DesignSimulator(interview, now().scale(), drawing);
         Optional<DeepDiveQuestion> event = interview.dive(dive);
         SimulationOutcome outcome = event.map(trial::run).orElseGet(trial::peak);
@@ -227,14 +234,39 @@ final class Candidate {
                 .now());
     }
 
+    /// Has a model that passed its exam take these notes on the design. In the JSON, `'` stands for `"`.
+    Candidate isTraced(String reply) {
+        return does(new DesignEvent.Trace(
+                now().review().request().check(reply.replace('\'', '"')).orElseThrow(), Evidence.Source.NOTED));
+    }
+
+    /// Like [#tells], with a model that has passed its exam.
+    Candidate isHeard(String text, String notes) {
+        String reply =
+                "{'say': 'Okay.', 'help': 0, 'heard': [%s]}".formatted(notes).replace('\'', '"');
+        return takesTurn(
+                text, "", request -> new TurnDecision(request.get().check(reply).map(Turn::asExamined), "tiny", ""));
+    }
+
+    /// Hears the design said back, answers the questions that have one of these parts, and goes on.
+    Candidate reviews(DesignEvent.Trial trial, Map<String, String> answers) {
+        does(now().review().begin(trial));
+        for (OpenQuestion question : now().review().questions()) {
+            Optional.ofNullable(answers.get(question.subject().part()))
+                    .flatMap(value -> now().review().answer(question.id(), value, Evidence.ENTERED))
+                    .ifPresent(decision -> does(new DesignEvent.Settle(decision)));
+        }
+        return does(now().review().confirmation(true));
+    }
+
     String heard() {
         return now().lines().getLast().words();
     }
 
-    /// In an interview whose hints cost points.
+    /// Under today's rules.
     Candidate conversing() {
         var first = (DesignEvent.Begin) acts.removeFirst().event();
         return does(new DesignEvent.Begin(
-                first.design(), first.level(), first.numbers(), "", true, List.of(), "", "", "", true, true));
+                first.design(), first.level(), first.numbers(), "", true, List.of(), "", "", "", true, true, true));
     }
 }

@@ -39,11 +39,11 @@ class DesignRepliesTest {
     }
 
     @Test
-    void doneOverAnOverloadedDrawingNamesThePart() {
+    void aCheckOfAnOverloadedDrawingNamesThePart() {
         Candidate candidate =
                 new Candidate("url-shortener").conversing().prepares().draws(SMALL);
-        assertThat(candidate.talks("I'd put the links in one table.")).isEmpty();
-        assertThat(candidate.talks("I think that's it.")).contains("is the bottleneck. What would you change?");
+        assertThat(candidate.talks("I'd put the links in one table.")).isEqualTo("Okay.");
+        assertThat(candidate.talks("Do you see anything wrong?")).contains("is the bottleneck. What would you change?");
     }
 
     @Test
@@ -82,7 +82,7 @@ class DesignRepliesTest {
     }
 
     @Test
-    void aModelSeesNoLaterDeepDive() {
+    void aModelSeesNoLaterFaultAndNoLaterAnswer() {
         DesignSession now = new Candidate("url-shortener")
                 .conversing()
                 .prepares()
@@ -90,7 +90,9 @@ class DesignRepliesTest {
                 .now();
         String request = DesignTurns.request(now, "Hello").text();
         assertThat(now.interview().deepDives())
-                .allSatisfy(dive -> assertThat(request).doesNotContain(dive.ask(), dive.strong()));
+                .allSatisfy(dive -> assertThat(request).doesNotContain(dive.strong()))
+                .filteredOn(dive -> dive.event().isPresent())
+                .allSatisfy(dive -> assertThat(request).doesNotContain(dive.ask()));
     }
 
     @Test
@@ -153,6 +155,6 @@ class DesignRepliesTest {
         Candidate candidate =
                 new Candidate("url-shortener").conversing().prepares().draws(drawing);
         candidate.does(new DesignEvent.Note("POST /links", "")).goes(DesignPhase.DEEP_DIVE);
-        return candidate.now().lines().stream().anyMatch(line -> line.words().contains("haven't given me both"));
+        return candidate.now().lines().stream().anyMatch(line -> line.words().contains("haven't covered both"));
     }
 }

@@ -83,7 +83,7 @@ class DesignSessionTest {
     void anInterviewerWhoNeverAskedForCalculationsAcceptsALoadThatIsClose() {
         Stream<DesignEvent> events = Stream.of(
                 new DesignEvent.Begin(
-                        "", Optional.empty(), "links=3000000", "", false, List.of(), "", "", "", false, false),
+                        "", Optional.empty(), "links=3000000", "", false, List.of(), "", "", "", false, false, false),
                 new DesignEvent.Estimate("requests", "6000"),
                 new DesignEvent.Go(DesignPhase.DESIGN));
         var now = new DesignSession(

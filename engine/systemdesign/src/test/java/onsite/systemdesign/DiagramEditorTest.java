@@ -31,11 +31,9 @@ class DiagramEditorTest {
                         components:
                           balancer:
                             kind: balancer
-                            machines: 1
                             calls: [{to: service, for: click}]
                           service:
                             kind: service
-                            machines: 1
                         entry: balancer
                         """);
     }
@@ -61,10 +59,10 @@ class DiagramEditorTest {
 
     @Test
     void connectsAndDisconnects() {
-        String without = DiagramEditor.connect(FEED, "api", "db");
+        String without = DiagramEditor.connect(FEED, "api", "db", false);
         assertThat(without).contains("calls: [{to: cache}]");
-        assertThat(DiagramEditor.connect(without, "api", "db")).contains("[{to: cache}, {to: db}]");
-        assertThat(DiagramEditor.connect(FEED, "cache", "db")).doesNotContain("misses");
+        assertThat(DiagramEditor.connect(without, "api", "db", false)).contains("[{to: cache}, {to: db}]");
+        assertThat(DiagramEditor.connect(FEED, "cache", "db", false)).doesNotContain("misses");
     }
 
     @Test

@@ -50,7 +50,7 @@ class DiagramMergeTest {
 
         assertThat(DiagramMerge.apply(mine, START, set(mine, "mine", "machines", "9")))
                 .isEmpty();
-        assertThat(DiagramMerge.apply(mine, START, DiagramEditor.connect(mine, "web", "mine")))
+        assertThat(DiagramMerge.apply(mine, START, DiagramEditor.connect(mine, "web", "mine", false)))
                 .isEmpty();
     }
 
@@ -92,8 +92,8 @@ class DiagramMergeTest {
     void undoingAnEditIsTheSameAsLeavingItOut(int seed) {
         List<UnaryOperator<String>> edits = new ArrayList<>(List.of(
                 text -> add(text, "search"),
-                text -> DiagramEditor.connect(add(text, "no"), "web", "no"),
-                text -> DiagramEditor.connect(text, "web", "cache"),
+                text -> DiagramEditor.connect(add(text, "no"), "web", "no", false),
+                text -> DiagramEditor.connect(text, "web", "cache", false),
                 text -> DiagramEditor.setCall(text, "web", "db", "timeout", "50ms"),
                 text -> set(text, "web", "machines", "7"),
                 text -> set(text, "db", "note", "by code"),

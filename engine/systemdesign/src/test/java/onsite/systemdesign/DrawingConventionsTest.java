@@ -111,7 +111,7 @@ class DrawingConventionsTest {
 
         assertThat(design.cost()).isEqualTo(150);
         assertThat(design.idle()).isEmpty();
-        assertThat(design.unmet()).isEqualTo(PAYMENTS.needs());
+        assertThat(design.unmet()).containsAll(PAYMENTS.needs());
         assertThat(design.remarks()).contains("Consul isn't simulated.");
     }
 

@@ -100,8 +100,7 @@ class InvariantTest {
                 .findFirst()
                 .orElseThrow();
         assertThat(String.join(" ", answer.words())).contains("POST /pay", "id PK", "in the background");
-        assertThat(answer.context())
-                .contains("App waits for DB (database); then it calls Bank (external) without waiting.");
+        assertThat(answer.context()).contains("App writes to DB. After the answer has gone out, App calls Bank.");
         assertThat(read("").vote()).contains(Grade.STRONG_YES);
     }
 

@@ -80,7 +80,7 @@ class PartSettingsTest {
     void anyOrdinaryNameWorksAndShowsAsTyped(String name) {
         String added = DiagramEditor.add(DESIGN, name, PartType.of(ComponentKind.SERVICE), false)
                 .text();
-        String linked = DiagramEditor.enter(DiagramEditor.connect(added, "web", name), "", name);
+        String linked = DiagramEditor.enter(DiagramEditor.connect(added, "web", name, false), "", name);
         for (String text : List.of(linked, DiagramEditor.rename(DESIGN, "db", name))) {
             String placed = DiagramLayout.with(text, Map.of(name, new Position(1, 2)));
             assertThat(valid(placed).components()).containsKey(name);

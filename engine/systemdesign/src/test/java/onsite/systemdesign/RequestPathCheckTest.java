@@ -32,6 +32,7 @@ class RequestPathCheckTest {
             """)
     void aPathCountsOnlyIfItsInTimeAndEndsWhereReadsGo(String system, String calls, String missed) {
         List<String> unmet = drawing(Candidate.interview(system), calls).unmet().stream()
+                .filter(Candidate.interview(system).needs()::contains)
                 .map(RequestPathRequirement::says)
                 .toList();
 

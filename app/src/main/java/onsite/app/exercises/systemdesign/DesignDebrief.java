@@ -34,6 +34,7 @@ import onsite.systemdesign.DesignSession;
 import onsite.systemdesign.DesignTranscript;
 import onsite.systemdesign.DrawingAnnotations;
 import onsite.systemdesign.MetricFormat;
+import onsite.systemdesign.ModelClaims;
 import onsite.systemdesign.ReferenceDesign;
 import onsite.systemdesign.SimulationOutcome;
 import onsite.systemdesign.WalkthroughQuiz;
@@ -147,7 +148,7 @@ public record DesignDebrief(
     private static DebriefView shared(
             Session<DesignEvent, DesignSession> session, UserContext user, MockRoundLinker rounds, List<Link> links) {
         DesignSession over = session.state();
-        SessionScore score = session.score();
+        SessionScore score = backedScore(session, user);
         DebriefView measured = DebriefView.of(subject(over), score, over.guess(), links);
         if (over.isRehearsal()) {
             return measured;
@@ -158,6 +159,15 @@ public record DesignDebrief(
         return legacyResult(session, user, score)
                 .map(old -> DebriefView.of(subject(over), old.applyTo(score), over.guess(), links))
                 .orElse(measured);
+    }
+
+    /// The stored score, without the points for notes that the reader didn't find in the candidate's words.
+    private static SessionScore backedScore(Session<DesignEvent, DesignSession> session, UserContext user) {
+        return DesignSessionType.round(user, session.state().mockRound())
+                .flatMap(round -> user.journal().readings().find(round.subject()))
+                .flatMap(reading -> new ModelClaims(session.state()).withoutRejected(reading))
+                .map(DesignDebrief::scoreOf)
+                .orElseGet(session::score);
     }
 
     /// The total that an older version stored in the mock round, or else in the interview.
@@ -201,9 +211,16 @@ public record DesignDebrief(
         List<ScoreRow> rows = new ArrayList<>();
         marks.rows().forEach(row -> rows.add(scoreRow(row)));
         String rest = over.walkthrough().size() == 0
-                ? "Only your estimates count until you have a design that works, and the math behind it."
+                ? "Only your estimates count until you have a design that works"
+                        + (over.didGroundwork() ? "." : ", and the math behind it.")
                 : "Only your estimates count until you have a design that works, the math behind it, and an explanation.";
         String why = marks.works() || over.isRepair() || over.isRehearsal() ? marks.withheld() : rest;
+        int noted = new ModelClaims(over).points();
+        if (noted > 0) {
+            why = (why + " A reader has to find the interviewer's notes in your words, or you lose "
+                            + HumanFormat.count(noted, "point") + ".")
+                    .strip();
+        }
         Optional<SessionScore.Moment> weakest = marks.weakest()
                 .map(flaw -> new SessionScore.Moment(
                         HumanFormat.clock(Duration.between(over.began(), flaw.at())), flaw.measured(), flaw.advice()));

@@ -7,6 +7,7 @@ import io.javalin.http.Context;
 import io.javalin.http.HttpStatus;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,14 +23,14 @@ import onsite.app.platform.web.FormParams;
 import onsite.app.platform.whiteboard.DiagramFormEdits;
 import onsite.app.platform.whiteboard.DiagramFormEdits.Edited;
 import onsite.exercise.KebabCaseEnum;
-import onsite.systemdesign.CandidateDesign;
+import onsite.interviewer.Evidence;
+import onsite.interviewer.Observation;
 import onsite.systemdesign.DeepDiveQuestion;
 import onsite.systemdesign.DesignEvent;
+import onsite.systemdesign.DesignEvent.Trial;
 import onsite.systemdesign.DesignPhase;
 import onsite.systemdesign.DesignSession;
-import onsite.systemdesign.DesignSimulator;
 import onsite.systemdesign.ScaleRandomizer;
-import onsite.systemdesign.SimulationOutcome;
 import onsite.systemdesign.WalkthroughQuiz;
 
 /// POST routes for the candidate's actions in a design interview.
@@ -53,8 +54,15 @@ record DesignInterviewActions(AppContext app, SerialTaskRunner simulations) {
         runner.post(routes, "/go", this::go);
         routes.post(runner.path("/choose"), context -> choose(context, runner.load(context)));
         runner.post(routes, "/run", this::run);
+        runner.post(
+                routes,
+                "/confirm",
+                (context, session) -> session.state()
+                        .review()
+                        .pending()
+                        .ifPresent(trial -> trials(context).start(session, trial)));
         runner.post(routes, "/next", (_, session) -> session.append(new DesignEvent.Next()));
-        runner.post(routes, "/end", (_, session) -> end(session));
+        runner.post(routes, "/end", (context, session) -> trials(context).start(session, Trial.FINAL));
         routes.post(runner.path("/fix"), context -> fix(context, runner.load(context)));
     }
 
@@ -126,71 +134,38 @@ record DesignInterviewActions(AppContext app, SerialTaskRunner simulations) {
         });
     }
 
-    /// Moves to another step. An invalid design stays in the editor, which shows the errors.
+    private DesignTrials trials(Context context) {
+        return DesignTrials.of(app, simulations, context);
+    }
+
+    /// Moves to another step.
     private void go(Context context, Session<DesignEvent, DesignSession> session) {
         DesignPhase step = KebabCaseEnum.of(DesignPhase.class, FormParams.text(context, "step", 20))
                 .orElseThrow(() -> Refusals.invalid("No such step", "Choose a step."));
-        Optional<Session<DesignEvent, DesignSession>> ready =
-                step == DesignPhase.DEEP_DIVE && session.state().step() == DesignPhase.DESIGN
-                        ? run(session, Optional.empty(), Map.of())
-                        : Optional.of(session);
-        ready.ifPresent(now -> now.append(new DesignEvent.Go(step)));
+        if (step == DesignPhase.DEEP_DIVE && session.state().step() == DesignPhase.DESIGN) {
+            trials(context).start(session, Trial.PEAK);
+        } else {
+            session.append(new DesignEvent.Go(step));
+        }
     }
 
-    /// Simulates the deep dive's event on the candidate's design, and records their predictions.
+    /// Records the candidate's predictions, and simulates the deep dive's event on their design.
     private void run(Context context, Session<DesignEvent, DesignSession> session) {
         DeepDiveQuestion dive = session.state()
                 .current()
                 .filter(each -> each.event().isPresent())
                 .orElseThrow(() -> Refusals.invalid("Nothing to run", "This question has no simulation to run."));
-        var fields = new HashMap<String, String>();
+        Map<String, String> noted = session.state().observations().predicted(dive);
+        List<DesignEvent> predictions = new ArrayList<>();
         for (DeepDiveQuestion.Prediction each : dive.predict()) {
-            fields.put(each.measure().id(), text(context, each.measure().id()).strip());
+            String measure = each.measure().id();
+            String typed = text(context, measure).strip();
+            if (context.formParam(measure) != null && !typed.equals(noted.getOrDefault(measure, ""))) {
+                predictions.add(new DesignEvent.Observe(
+                        new Observation.Prediction(dive.id(), measure, typed, Evidence.ENTERED)));
+            }
         }
-        if (run(session, Optional.of(dive), fields).isEmpty()) {
-            session.append(new DesignEvent.Go(DesignPhase.DESIGN));
-        }
-    }
-
-    /// @return empty if the design is invalid
-    private Optional<Session<DesignEvent, DesignSession>> run(
-            Session<DesignEvent, DesignSession> session,
-            Optional<DeepDiveQuestion> dive,
-            Map<String, String> predicted) {
-        DesignSession now = session.state();
-        Optional<CandidateDesign> drawn = now.drawn((_, _) -> {});
-        if (drawn.isEmpty()) {
-            return Optional.empty();
-        }
-        CandidateDesign drawing = drawn.get();
-        var trial = new DesignSimulator(now.interview(), now.scale(), drawing);
-        SimulationOutcome outcome =
-                simulations.inTurn(() -> dive.map(trial::run).orElseGet(trial::peak));
-        String id = dive.map(DeepDiveQuestion::id).orElse("");
-        String unmet = now.isRepair() ? drawing.hint(dive) : drawing.question(dive);
-        return Optional.of(withNewTalk(session).append(new DesignEvent.Run(id, outcome, unmet, predicted)));
-    }
-
-    /// People talk and move parts while a simulation runs, which mustn't drop its result.
-    private static Session<DesignEvent, DesignSession> withNewTalk(Session<DesignEvent, DesignSession> session) {
-        Session<DesignEvent, DesignSession> latest = session.reloaded();
-        boolean onlyTalkOrDrafts = latest.events().stream()
-                .skip(session.events().size())
-                .allMatch(each -> each.event() instanceof DesignEvent.Talk
-                        || each.event() instanceof DesignEvent.Draw
-                        || each.event() instanceof DesignEvent.Note);
-        return onlyTalkOrDrafts
-                        && latest.state().drawing().equals(session.state().drawing())
-                ? latest
-                : session;
-    }
-
-    /// Simulates the final design, which takes seconds, and ends the interview.
-    Session<DesignEvent, DesignSession> end(Session<DesignEvent, DesignSession> session) {
-        var measure = new DesignEvent.Measure(simulations.inTurn(session.state()::measure));
-        Session<DesignEvent, DesignSession> latest = withNewTalk(session);
-        int points = latest.after(List.of(measure)).result().points();
-        return latest.appendAll(List.of(measure, new DesignEvent.End(String.valueOf(points))));
+        trials(context).start(predictions.isEmpty() ? session : session.appendAll(predictions), Trial.FAULT);
     }
 
     /// Starts a repair session with an interview's design and numbers, at the deep dive that it failed.
@@ -207,8 +182,13 @@ record DesignInterviewActions(AppContext app, SerialTaskRunner simulations) {
                 over.drawing().isBlank() ? "components: {}\n" : over.board(),
                 text(context, "dive"),
                 false,
-                false);
-        var repair = session.store().begin(app.newId(), List.of(begin));
+                false,
+                true);
+        var repair = session.store()
+                .begin(
+                        app.newId(),
+                        Stream.concat(Stream.of(begin), over.eventsForRepair().stream())
+                                .toList());
         context.redirect(repair.address(), HttpStatus.SEE_OTHER);
     }
 }

@@ -7,6 +7,7 @@ import io.javalin.http.Context;
 import io.javalin.http.HttpStatus;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import onsite.app.platform.context.AppContext;
@@ -17,8 +18,11 @@ import onsite.app.platform.store.SerialTaskRunner;
 import onsite.app.platform.web.FormParams;
 import onsite.coach.session.TimedEvent;
 import onsite.interviewer.Line;
+import onsite.interviewer.Observation;
+import onsite.interviewer.TurnResult;
 import onsite.systemdesign.DesignEvent;
 import onsite.systemdesign.DesignSession;
+import onsite.systemdesign.ReadBack;
 
 /// Routes for talking to the interviewer of a design.
 record DesignMessageRoutes(AppContext app, SerialTaskRunner simulations) {
@@ -38,21 +42,41 @@ record DesignMessageRoutes(AppContext app, SerialTaskRunner simulations) {
             events.add(new DesignEvent.Withdraw());
         }
         DesignSession now = events.isEmpty() ? session.state() : session.after(events);
-        events.addAll(new DesignTurn(app, simulations, context, session, now).replyTo(text));
+        TurnResult turn = new DesignTurn(app, simulations, context, session, now).replyTo(text);
+        events.addAll(DesignEvent.of(turn, now));
         // A reply takes seconds, in which the page may save a drawing. That mustn't drop the message.
         Session<DesignEvent, DesignSession> latest = session.reloaded();
         boolean repeated = latest.state().lines().stream()
                 .skip(session.state().lines().size())
                 .anyMatch(line -> line.byCandidate() && line.words().equals(text));
         if (!repeated && !latest.state().isOver()) {
-            append(latest, events);
+            append(latest, events, turn);
         }
     }
 
-    private static void append(Session<DesignEvent, DesignSession> session, List<DesignEvent> events) {
-        DesignSession after = session.appendAll(events).state();
-        if (!after.estimates().equals(session.state().estimates())) {
-            new DesignDrafts(session).followEstimates();
+    /// Stores a turn, and does what the candidate asked for in it.
+    private void append(Session<DesignEvent, DesignSession> before, List<DesignEvent> events, TurnResult turn) {
+        var trials = new DesignTrials(app, simulations, true);
+        Session<DesignEvent, DesignSession> session = before.appendAll(events);
+        boolean movesOn = !turn.heard().all(Observation.MoveOn.class).isEmpty();
+        if (session.state().review().pending().isPresent()) {
+            // An answer to a question is already noted. Other words may correct the routes.
+            boolean onlyAnswers = !turn.heard().all(Observation.Setting.class).isEmpty();
+            boolean isListening =
+                    session.state().transcript().all().unfinished().isPresent();
+            session = onlyAnswers || isListening || movesOn ? session : trials.withNotes(session);
+            ReadBack review = session.state().review();
+            // Answering one question doesn't pass over the next.
+            movesOn &= !(onlyAnswers && review.hasQuestion());
+            if (!movesOn && review.differsFrom(before.state())) {
+                session = session.append(DesignEvent.Talk.unprompted(review.resume(before.state())));
+            }
+        }
+        if (movesOn) {
+            trials.moveOn(session);
+        }
+        if (!session.reloaded().state().estimates().equals(before.state().estimates())) {
+            new DesignDrafts(before).followEstimates();
         }
     }
 
@@ -68,6 +92,7 @@ record DesignMessageRoutes(AppContext app, SerialTaskRunner simulations) {
                 .anyMatch(event -> event instanceof DesignEvent.Go
                         || event instanceof DesignEvent.Next
                         || event instanceof DesignEvent.Run
+                        || event instanceof DesignEvent.Review
                         || event instanceof DesignEvent.Choose);
         if (movedOn || latest.isEmpty() || !line.equals(String.valueOf(latest.getAsInt()))) {
             throw Refusals.conflict("Too late", "You can only correct your latest message. Send it again instead.");
@@ -76,12 +101,12 @@ record DesignMessageRoutes(AppContext app, SerialTaskRunner simulations) {
 
     /// The page calls this now and then, so that the interviewer can speak up. Responds with 204 if it didn't.
     private void observe(Context context, Session<DesignEvent, DesignSession> session) {
-        List<DesignEvent> events = session.state().isOver()
-                ? List.of()
+        Optional<TurnResult> turn = session.state().isOver()
+                ? Optional.empty()
                 : new DesignTurn(app, simulations, context, session, session.state())
                         .interject(context.formParam("quiet") != null);
-        if (!events.isEmpty()) {
-            append(session, events);
+        if (turn.isPresent()) {
+            append(session, DesignEvent.of(turn.get(), session.state()), turn.get());
             context.redirect(session.address(), HttpStatus.SEE_OTHER);
         } else {
             context.status(HttpStatus.NO_CONTENT);

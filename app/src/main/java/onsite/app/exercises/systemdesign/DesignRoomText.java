@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import onsite.rubrics.RouteRequest;
 import onsite.simulation.design.ComponentKind;
 import onsite.systemdesign.CalculationStep;
 import onsite.systemdesign.DeepDiveQuestion;
@@ -42,6 +43,7 @@ record DesignRoomText(DesignRoomView room) {
                 .formatted(now.step().label(), room.usedSeconds() / 60, room.minutes()));
         parts.add("The problem: " + now.interview().problem());
         parts.add(list("Confirmed", room.confirmed().stream()));
+        parts.add(heard());
         parts.addAll(
                 switch (now.step()) {
                     case CLARIFY -> List.of("The candidate asks about the requirements. The next step is `estimate`.");
@@ -50,6 +52,25 @@ record DesignRoomText(DesignRoomView room) {
                     case DEEP_DIVE, WRAP_UP -> now.isWrappingUp() ? wrapUp() : dive();
                 });
         return parts.stream().filter(part -> !part.isEmpty()).collect(Collectors.joining("\n\n"));
+    }
+
+    private String heard() {
+        HeardView heard = room.heard();
+        Stream<String> notes = Stream.of(
+                        heard.proposals().stream()
+                                .map(each -> "%s: %s (not confirmed yet)".formatted(each.name(), each.words())),
+                        heard.routes().stream().map(HeardView.Route::words),
+                        heard.remarks().stream(),
+                        heard.settings().stream().map(HeardView.Setting::words))
+                .flatMap(it -> it);
+        Stream<String> open = room.now().review().questions().stream()
+                .map(each -> "`%s`: %s %s"
+                        .formatted(each.id(), each.ask(), each.choices().isEmpty() ? "A number." : each.choices()));
+        return (list("What the interviewer heard", notes) + "\n\n"
+                        + list(
+                                "Still open. Ask the candidate, and pass their answer to the action `settle`, with the fields id and value",
+                                open))
+                .strip();
     }
 
     private List<String> estimates() {
@@ -92,6 +113,10 @@ record DesignRoomText(DesignRoomView room) {
                         .filter(dive -> dive.result().isPresent())
                         .map(dive -> "The candidate can run this again: " + dive.ask())
                         .orElse(""),
+                room.now().hasDrawn()
+                        ? "Before the first run, pass your own notes on the candidate's words to the action `trace`, in the field notes. Otherwise, the routes above are guessed from the arrows. "
+                                + RouteRequest.rules()
+                        : "",
                 "The step `deep-dive` runs the drawing at peak, and goes on to the next question.");
     }
 

@@ -14,8 +14,10 @@ import onsite.app.platform.session.Session;
 import onsite.app.platform.web.PageDraft;
 import onsite.exercise.interview.RoundOutline;
 import onsite.exercise.interview.RoundType;
+import onsite.interviewer.Evidence;
 import onsite.interviewer.Line;
 import onsite.interviewer.Move;
+import onsite.interviewer.Observation;
 import onsite.systemdesign.CalculationStep;
 import onsite.systemdesign.DeepDiveQuestion;
 import onsite.systemdesign.DesignEvent;
@@ -36,6 +38,9 @@ public record DesignRoomView(
         int minutes,
         boolean more,
         List<StoredRemark> remarks) {
+    /// The ids of the parts of the page that a message or a correction may change.
+    public static final String PARTS = "talk-log stages stage confirmed needs understanding";
+
     private static final int STEP_MINUTES = 5;
 
     /// A step of the interview, and how long it should take.
@@ -45,8 +50,15 @@ public record DesignRoomView(
     ///
     /// @param text what the candidate typed
     /// @param result of the last line; empty if there is none
+    /// @param quote the words that it was taken from; empty if it was typed
     public record Sum(
-            String id, String label, boolean counts, String text, List<CalculationStep> steps, String result) {}
+            String id,
+            String label,
+            boolean counts,
+            String text,
+            List<CalculationStep> steps,
+            String result,
+            String quote) {}
 
     /// @param answered whether the candidate has explained it in words
     /// @param result of the latest run; empty before the first
@@ -122,12 +134,8 @@ public record DesignRoomView(
                         now().last(dive).map(run -> new SimulationResultView(dive, run, now()))));
     }
 
-    /// The collapsed chat history beside the diagram: everything before the latest exchange.
-    public List<Line> earlier() {
-        return now().lines()
-                .subList(
-                        0,
-                        now().step() == DesignPhase.DESIGN ? now().transcript().countEarlier() : 0);
+    public HeardView heard() {
+        return new HeardView(now());
     }
 
     /// Tells the candidate that the rules have changed since the interview began; empty if they haven't.
@@ -168,7 +176,13 @@ public record DesignRoomView(
                     estimate.load() || now().interview().counts(estimate),
                     text,
                     steps,
-                    result.map(estimate::words).orElse("")));
+                    result.map(estimate::words).orElse(""),
+                    now().observations()
+                            .estimate(estimate.id())
+                            .map(Observation.Estimate::evidence)
+                            .filter(Evidence::counts)
+                            .map(Evidence::quote)
+                            .orElse("")));
         }
         return sums;
     }

@@ -35,8 +35,11 @@ import onsite.exercise.ExerciseId;
 import onsite.exercise.ExerciseInfo;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.Level;
+import onsite.interviewer.Observation;
 import onsite.interviewer.SavedLines;
 import onsite.interviewer.Topic;
+import onsite.rubrics.RouteNotes;
+import onsite.systemdesign.Decision;
 import onsite.systemdesign.DesignEvent;
 import onsite.systemdesign.DesignEvent.Begin;
 import onsite.systemdesign.DesignInterview;
@@ -56,6 +59,10 @@ record DesignSessionType(AppContext app, Function<Slug, DesignInterview> intervi
                     DesignSessionType::outcome,
                     outcome -> Json.MAPPER.valueToTree(outcome).toString())
             .withJson(Topic.class)
+            .withJson(Observation.class)
+            .withJson(RouteNotes.class)
+            .withJson(DesignEvent.Route.class)
+            .withJson(Decision.class)
             .upgrading(fields -> TopicEncoding.inDesign(fields, RecordJson::write));
 
     private static SimulationOutcome outcome(String json) {
@@ -101,6 +108,7 @@ record DesignSessionType(AppContext app, Function<Slug, DesignInterview> intervi
         new DesignInterviewActions(app, simulations).addTo(routes, runner);
         new DesignDraftRoutes(app, runner).addTo(routes);
         new DesignMessageRoutes(app, simulations).addTo(routes, runner);
+        new ObservationRoutes().addTo(routes, runner);
     }
 
     /// A mock round passes `level` as a query parameter.
@@ -141,6 +149,7 @@ record DesignSessionType(AppContext app, Function<Slug, DesignInterview> intervi
                     round,
                     "",
                     "",
+                    true,
                     true,
                     true);
             return hasReadFirst ? List.of(begin, new DesignEvent.Rehearse()) : List.of(begin);
@@ -200,7 +209,7 @@ record DesignSessionType(AppContext app, Function<Slug, DesignInterview> intervi
     public void showDebrief(
             Context request, UserContext user, Session<DesignEvent, DesignSession> session, Optional<String> onward) {
         var measured = session.state().storedPoints().isEmpty()
-                ? new DesignInterviewActions(app, simulations).end(session)
+                ? new DesignTrials(app, simulations, false).start(session, DesignEvent.Trial.FINAL)
                 : session;
         String title = "Debrief: " + session.state().interview().title();
         var view = DesignDebrief.of(measured, user, app.rooms().apply(user.person()), onward, app.lessons(user));

@@ -3,12 +3,14 @@ package onsite.app.exercises.systemdesign;
 import io.javalin.http.Context;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.modelclient.ModelTurns;
 import onsite.app.platform.session.Session;
 import onsite.app.platform.store.SerialTaskRunner;
 import onsite.app.platform.web.FormParams;
 import onsite.interviewer.TurnLoop;
+import onsite.interviewer.TurnResult;
 import onsite.interviewer.Utterance;
 import onsite.systemdesign.DesignEvent;
 import onsite.systemdesign.DesignPolicy;
@@ -26,15 +28,14 @@ record DesignTurn(
         Session<DesignEvent, DesignSession> session,
         DesignSession now) {
     /// Blocks until the simulation and the model have replied.
-    List<DesignEvent> replyTo(String text) {
-        return DesignEvent.of(
-                loop(Utterance.of(text, context.formParam("spoken") != null)).reply());
+    TurnResult replyTo(String text) {
+        return loop(Utterance.of(text, context.formParam("spoken") != null)).reply();
     }
 
     /// @param quiet whether the candidate has stopped speaking
     /// @return empty if there's no reason to speak up
-    List<DesignEvent> interject(boolean quiet) {
-        return loop(Utterance.PAUSE).interject(quiet).map(DesignEvent::of).orElse(List.of());
+    Optional<TurnResult> interject(boolean quiet) {
+        return loop(Utterance.PAUSE).interject(quiet);
     }
 
     private TurnLoop loop(Utterance said) {
@@ -50,13 +51,17 @@ record DesignTurn(
         return new TurnLoop(policy, model());
     }
 
-    private TurnLoop.Model model() {
-        List<Duration> failureAges = session.events().stream()
+    /// How long ago each of the model's failures was.
+    static List<Duration> failureAges(AppContext app, Session<DesignEvent, DesignSession> session) {
+        return session.events().stream()
                 .filter(each -> each.event() instanceof DesignEvent.Talk talk
                         && !talk.failure().isEmpty())
                 .map(each -> Duration.between(each.at(), app.now()))
                 .toList();
-        TurnLoop.Model model = ModelTurns.of(context, app.ownModel(), failureAges, app.now());
+    }
+
+    private TurnLoop.Model model() {
+        TurnLoop.Model model = ModelTurns.of(context, app.ownModel(), failureAges(app, session), app.now());
         return ModelTurns.isGiven(context)
                 ? request -> model.decide(() -> DesignTurns.withLaterDives(request.get(), now))
                 : model;

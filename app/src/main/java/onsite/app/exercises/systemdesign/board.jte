@@ -2,7 +2,7 @@
 @param onsite.app.exercises.systemdesign.DiagramEditorView board
 @param String address
 @param onsite.app.platform.web.PageDraft draft
-<div id="canvas" data-edits="${address}/board" data-updates="needs board-mistakes board-remarks">
+<div id="canvas" data-edits="${address}/board" data-updates="needs understanding review board-mistakes board-remarks">
   <div class="palette without-script">
     <form method="post" action="${address}/part" class="inline">
       <label>New part

@@ -1,22 +1,11 @@
 @import onsite.app.platform.web.Icons
-@import onsite.systemdesign.DesignPhase
+@import onsite.app.exercises.systemdesign.DesignRoomView
 @param onsite.app.exercises.systemdesign.DesignRoomView view
 !{var now = view.now();}
 <section class="talk" id="talk" aria-label="Interviewer">
   <div class="lines" id="talk-log" role="log" aria-label="Conversation" tabindex="0">
-    !{var earlier = view.earlier();}
-    @if(!earlier.isEmpty())
-    <details class="more">
-      <summary>Earlier messages</summary>
-      <div class="stack">
-        @for(var line : earlier)
-        <p class="${line.byCandidate() ? "me" : null}"><b>${line.label()}</b> ${line.words()}</p>
-        @endfor
-      </div>
-    </details>
-    @endif
-    !{int turn = earlier.size();}
-    @for(var line : now.lines().subList(earlier.size(), now.lines().size()))
+    !{int turn = 0;}
+    @for(var line : now.lines())
     !{turn++;}
     !{String style = view.style(turn - 1);}
     <div class="${style.isEmpty() ? null : style}" id="${line.byCandidate() ? "said" : "reply"}-${turn - 1}">
@@ -41,6 +30,14 @@
     @if(now.lines().getLast().byCandidate())
     <p class="hint-line" id="listening">The interviewer is listening.</p>
     @endif
+    @if(!view.heard().proposals().isEmpty())
+    <form method="post" action="${view.address()}/accept" id="proposals" data-parts="${DesignRoomView.PARTS} ${view.sumParts()}" data-focus="say">
+      @for(var each : view.heard().proposals())
+      <p>${each.name()}: <b>${each.words()}</b></p>
+      @endfor
+      <button>That's right</button>
+    </form>
+    @endif
     @if(view.offersHint())
     <form method="post" action="${view.address()}/say" data-parts="talk-log needs" data-focus="say">
       <input type="hidden" name="text" value="Yes, give me a hint.">
@@ -50,7 +47,7 @@
   </div>
   <div class="answering">
     <form method="post" action="${view.address()}/say" class="row" id="saying"
-        data-talk="talk-log confirmed needs asked onward ${view.sumParts()}" data-observe="${view.address()}/observe">
+        data-talk="${DesignRoomView.PARTS} ${view.sumParts()}" data-observe="${view.address()}/observe">
       <textarea id="say" name="text" rows="2" maxlength="5000" required placeholder="Talk to your interviewer"
           aria-label="Your message"></textarea>
       <button class="square" aria-label="Send" title="Send (Enter)">${Icons.of("send")}</button>
@@ -58,12 +55,5 @@
       <p class="hint-line while-busy">${view.app().ownModel().name().get()} is thinking.</p>
       @endif
     </form>
-    @if(now.step() == DesignPhase.CLARIFY)
-    <form method="post" action="${view.address()}/go" class="row enough">
-      <span class="hint-line">Ask in your own words. You only find out what you ask about.</span>
-      <input type="hidden" name="step" value="estimate">
-      <button>I know enough</button>
-    </form>
-    @endif
   </div>
 </section>

@@ -2,6 +2,7 @@
 @param onsite.app.exercises.systemdesign.DesignRoomView view
 !{var now = view.now();}
 !{var dive = view.dive().get();}
+!{boolean predicts = dive.dive().event().isPresent() && dive.result().isEmpty() && now.takesPredictions();}
 <div class="diving" id="${dive.dive().event().isEmpty() ? "asked" : null}">
   @if(dive.result().isPresent())
   @template.exercises.systemdesign.result(result = dive.result().get())
@@ -10,27 +11,28 @@
   @endif
   @else
   <h2>${dive.ask()}</h2>
-  @if(dive.dive().event().isPresent())
+  @if(predicts)
   <p class="lead">
-    Predict it first. Then Onsite runs your design, and you explain the result.
+    Tell the interviewer what you expect, or enter it here. Then Onsite runs your design.
     @if(dive.predictsErrorsAndLatency())The p99 only counts requests that succeed.@endif
   </p>
-  <div class="two">
-  <form method="post" action="${view.address()}/run" class="stack predicting" data-wait="Running your design…">
+  <form method="post" action="${view.address()}/run" class="predicting" data-wait="Running your design…">
+    <input type="hidden" name="review" value="yes">
     @for(var each : dive.dive().predict())
     !{var id = each.measure().id();}
+    !{String heard = now.observations().predicted(dive.dive()).getOrDefault(id, "");}
     <div class="field">
       <label for="${id}">${each.ask().orElse(each.measure().label())}</label>
       @if(id.equals("bottleneck"))
       <select id="${id}" name="${id}">
+        <option value="${" "}">(choose a part)</option>
         @for(String name : view.board().names())
-        <option value="${name}">${MetricFormat.label(name)}</option>
+        <option value="${name}" selected="${name.equals(heard)}">${MetricFormat.label(name)}</option>
         @endfor
       </select>
       @else
       <span class="row">
-        <input type="text" id="${id}" name="${id}" required pattern=".*[0-9].*" title="A number"
-               inputmode="decimal" autocomplete="off">
+        <input type="text" id="${id}" name="${id}" value="${heard}" pattern=".*[0-9].*" title="A number" inputmode="decimal" autocomplete="off">
         ${each.unit().orElse("")}
       </span>
       @endif
@@ -38,9 +40,8 @@
     @endfor
     <div><button class="primary">Run it</button></div>
   </form>
-  @template.platform.drawing.canvas(canvas = view.board().canvas())
-  </div>
-  @template.exercises.systemdesign.parts(prices = view.board().prices())
+  @elseif(dive.dive().event().isPresent())
+  <p class="lead">I had misunderstood your design, so that run doesn't count. Your prediction stands.</p>
   @elseif(now.covered(dive.dive()))
   <p class="lead">You've already talked about this, so the interviewer wants the details.</p>
   @else
@@ -49,18 +50,21 @@
   @endif
 </div>
 <div class="actions" id="onward">
-  <form method="post" action="${view.address()}/go">
-    <input type="hidden" name="step" value="design">
-    <button class="${dive.failed() ? "primary" : ""}">Change my design</button>
-  </form>
+  @if(dive.dive().event().isPresent() && !predicts)
+  @template.exercises.systemdesign.onward(
+      action = view.address() + "/run",
+      label = "Run it again",
+      waiting = "Running your design…",
+      primary = dive.failed() || dive.result().isEmpty())
+  @endif
+  <span class="hint-line">
+    @if(dive.failed())Change your design on the board first.
+    @elseif(now.needsReader())Questions that you skip with time left count as unanswered.@endif
+  </span>
   <span class="space"></span>
-  <form method="post" action="${view.address()}/next">
-    !{String onward = dive.result().isPresent() || dive.answered() ? "Next question" : "Skip";}
-    <button class="${dive.isSettled(now.needsReader()) ? "primary" : ""}">${onward}</button>
-  </form>
-  <form method="post" action="${view.address()}/go">
-    <input type="hidden" name="step" value="wrap-up">
-    <button>Wrap up</button>
-  </form>
+  @template.exercises.systemdesign.onward(
+      action = view.address() + "/next",
+      label = dive.result().isPresent() || dive.answered() ? "Next question" : "Skip",
+      primary = dive.isSettled(now.needsReader()))
+  @template.exercises.systemdesign.onward(action = view.address() + "/go", step = "wrap-up", label = "Wrap up")
 </div>
-@if(now.needsReader())<p class="hint-line">Questions that you skip with time left count as unanswered.</p>@endif

@@ -9,6 +9,7 @@
   @endif
   <div class="row">
     <form method="post" action="${view.address()}/end" data-wait="Measuring…">
+      <input type="hidden" name="review" value="yes">
       <button class="primary">End the interview</button>
     </form>
     <form method="dialog">

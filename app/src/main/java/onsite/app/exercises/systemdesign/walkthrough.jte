@@ -7,5 +7,4 @@
   <h2>${question.ask()}</h2>
   <p class="lead">Question ${walk.answers().size() + 1} of ${walk.size()} about how your design works. Your first answer counts.</p>
   @template.exercises.systemdesign.choices(address = view.address(), quiz = walk, question = question)
-  @template.platform.drawing.canvas(canvas = view.board().canvas())
 </div>

@@ -95,7 +95,7 @@ public record SharedDiagramRoutes(Templates templates, Function<Context, ?> seat
                     .result(
                             FormParams.field(context, "what").equals("connect")
                                     ? DiagramEditor.connect(
-                                            text, part(context, text, "from"), part(context, text, "to"))
+                                            text, part(context, text, "from"), part(context, text, "to"), false)
                                     : added(context, text));
         } catch (IllegalArgumentException e) {
             throw Refusals.invalid("Can't draw that", String.valueOf(e.getMessage()));

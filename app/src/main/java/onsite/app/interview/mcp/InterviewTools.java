@@ -44,6 +44,8 @@ record InterviewTools(
             "note",
             "predict",
             "next_dive",
+            "settle",
+            "trace",
             "extra_problem");
     private static final int SEEDS = 1_000_000;
 

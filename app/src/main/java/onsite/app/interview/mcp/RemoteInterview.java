@@ -44,7 +44,21 @@ final class RemoteInterview {
             Kind.SCRIPTED,
             Map.of("hint", "/hint"),
             Kind.DESIGN,
-            Map.of("go", "/go", "estimate", "/estimate", "note", "/note", "predict", "/run", "next_dive", "/next"));
+            Map.of(
+                    "go",
+                    "/go",
+                    "estimate",
+                    "/estimate",
+                    "note",
+                    "/note",
+                    "predict",
+                    "/run",
+                    "next_dive",
+                    "/next",
+                    "settle",
+                    "/settle",
+                    "trace",
+                    "/trace"));
 
     private final LocalServer server;
 

@@ -44,7 +44,7 @@ public final class ModelTurns {
                         "");
             };
         }
-        if (failureAges.stream().filter(age -> age.compareTo(COOLDOWN) < 0).count() >= FAILURES_MIN) {
+        if (keepsFailing(failureAges)) {
             return TurnLoop.Model.NONE;
         }
         return request -> settings.get()
@@ -55,6 +55,10 @@ public final class ModelTurns {
 
     private static TurnDecision examined(TurnDecision decision) {
         return new TurnDecision(decision.turn().map(Turn::asExamined), decision.model(), decision.failure());
+    }
+
+    public static boolean keepsFailing(List<Duration> failureAges) {
+        return failureAges.stream().filter(age -> age.compareTo(COOLDOWN) < 0).count() >= FAILURES_MIN;
     }
 
     /// Whether an app has sent its decision with the message.

@@ -164,6 +164,7 @@ public record ReadingView(String subject, Optional<Reading> reading, Role role) 
             case DESIGN_API -> "Your API";
             case DESIGN_DATA -> "Your data model";
             case DESIGN_INVARIANT -> "A safeguard";
+            case DESIGN_CLAIM, DESIGN_BONUS -> "Your description";
             case DESIGN_DIVE -> "A deep dive";
             case POSTMORTEM -> "Your postmortem";
             case STATUS_UPDATE -> "Your status updates";

@@ -49,6 +49,7 @@ import onsite.exercise.Judgement.MeasuredMemory;
 import onsite.exercise.KebabCaseEnum;
 import onsite.exercise.Slug;
 import onsite.exercise.Verdict;
+import onsite.interviewer.Observation;
 import onsite.interviewer.Topic;
 
 /// The JSON mapping of records in the database, exports and responses: ids as strings, times and durations in
@@ -78,6 +79,8 @@ public final class RecordJson {
             .addMixIn(MeasuredMemory.Amount.class, JudgementJson.Amount.class)
             .addMixIn(Topic.class, NamedByType.class)
             .registerSubtypes(Topic.class.getPermittedSubclasses())
+            .addMixIn(Observation.class, NamedByType.class)
+            .registerSubtypes(Observation.class.getPermittedSubclasses())
             .build();
 
     /// Names the record of a sealed interface in the field `type`.

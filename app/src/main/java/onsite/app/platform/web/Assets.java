@@ -161,6 +161,8 @@ public final class Assets {
             "whiteboard/board-import.js",
             "whiteboard/board-inspector.js",
             "whiteboard/board-keys.js",
+            "design/room.js",
+            "design/walk.js",
             "whiteboard/board-page.js",
             "whiteboard/board-pointer.js",
             "whiteboard/board-route.js",

@@ -144,7 +144,7 @@ public final class DiagramFormEdits {
             case "tidy" -> tidy(text);
             case "remove" -> new Edited(remove(text), "");
             case "enter" -> new Edited(DiagramEditor.enter(text, field("for"), to), DiagramLayout.CLIENTS);
-            case "connect" -> new Edited(DiagramEditor.connect(text, at, to), at);
+            case "connect" -> new Edited(DiagramEditor.connect(text, at, to, settings.isSketch()), at);
             case "link" -> new Edited(link(text, at, to), arrow);
             case "earlier" -> new Edited(DiagramEditor.earlier(text, at, to), arrow);
             case "label" -> new Edited(label(text, at, to), arrow);
@@ -237,7 +237,7 @@ public final class DiagramFormEdits {
         for (Shape from : DiagramShapeExtractor.of(old).orElse(List.of())) {
             for (String to : from.arrows().stream().map(Arrow::to).distinct().toList()) {
                 if (context.formParams("arrow").contains(DesignCanvas.arrow(from.name(), to))) {
-                    text = DiagramEditor.connect(text, from.name(), to);
+                    text = DiagramEditor.connect(text, from.name(), to, settings.isSketch());
                 }
             }
         }
@@ -266,11 +266,13 @@ public final class DiagramFormEdits {
     }
 
     /// Adds a call unless it exists.
-    private static String link(String text, String from, String to) {
+    private String link(String text, String from, String to) {
         if (ClientArrow.isBetween(from, to)) {
             return new ClientArrow(from, to, "").addTo(text);
         }
-        return DiagramShapeExtractor.named(text, from).calls(to) ? text : DiagramEditor.connect(text, from, to);
+        return DiagramShapeExtractor.named(text, from).calls(to)
+                ? text
+                : DiagramEditor.connect(text, from, to, settings.isSketch());
     }
 
     /// Applies the fields that were sent, and differ from the part's settings.
@@ -309,7 +311,9 @@ public final class DiagramFormEdits {
     private String call(String old, String from, String to) {
         Map<String, String> values = new LinkedHashMap<>();
         if (changes("waits")) {
-            values.put("wait", field("waits").equals("no") ? "false" : "");
+            // In an interview, an arrow without the key is still open.
+            String yes = settings.isSketch() && field("waits").equals("yes") ? "true" : "";
+            values.put("wait", field("waits").equals("no") ? "false" : yes);
             values.put("required", field("waits").equals("optional") ? "false" : "");
         }
         Stream.of("for", "share", "timeout", "fallback")

@@ -22,6 +22,9 @@
   </label>
   <label>Answer
     <select name="waits">
+      @if(view.isSketch() && call.setting("wait").isEmpty() && call.isRequired())
+      <option value="open">not decided</option>
+      @endif
       <option value="yes">required</option>
       <option value="optional" selected="${!call.isRequired()}">optional: fail open</option>
       <option value="no" selected="${!call.waits()}">don't wait</option>

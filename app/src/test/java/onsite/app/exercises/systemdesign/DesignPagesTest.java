@@ -187,26 +187,27 @@ class DesignPagesTest {
     }
 
     @Test
-    void aGuessedLoadGetsAQuestionAndItsDesignDoesntCount() throws Exception {
+    void aGuessedLoadCostsItsPointAndTheDesignStillCounts() throws Exception {
         String room = begin();
         long guess = Math.round(links(room) * 101 / 86_400 * 2 * 0.67);
         post(room + "/estimate", Map.of("id", "requests", "text", guess + " * 1"));
         post(room + "/go", Map.of("step", "design"));
-        assertThat(page(room)).contains("How did you get", "Done estimating");
-        post(room + "/go", Map.of("step", "design"));
+        assertThat(page(room)).contains("Done designing");
         post(room + "/draw", Map.of("text", SOUND));
         post(room + "/end", Map.of());
         post(room + "/guess", Map.of("guess", "yes"));
         assertThat(page(room))
-                .contains("You guessed the load.", "Only your estimates count")
-                .doesNotContain("Fix my design");
+                .contains(
+                        "didn't derive it from this interview's numbers",
+                        "It keeps working if any one machine goes down.")
+                .doesNotContain("Only your estimates count");
     }
 
     @Test
     void theCandidateSaysWhatAMessageIsUnlessAnAppDecides() throws Exception {
         String room = post("/design/url-shortener", Map.of());
         post(room + "/say", Map.of("text", "Links will expire at some point.", "as", "auto"));
-        assertThat(page(room)).contains("The interviewer is listening.").doesNotContain("five years");
+        assertThat(page(room)).contains("Interviewer Okay.").doesNotContain("five years");
         post(room + "/say", Map.of("text", "Do links expire", "as", "ask"));
         post(room + "/say", Map.of("text", "Cash?", "turn", "{\"facts\": [\"budget\"]}"));
         post(room + "/say", Map.of("text", "I'd use Postgres.", "turn", """
@@ -295,10 +296,13 @@ class DesignPagesTest {
         assertThat(api.form(room + "/say", Map.of("text", "Hi", "correct", "1")).statusCode())
                 .isEqualTo(409);
         assertThat(say(room, "How much time do we have left?")).contains("minutes left");
-        assertThat(say(room, "How long do we have to keep links?")).contains("five years");
-        assertThat(say(room, "Should I start drawing?")).contains("size it first");
+        assertThat(say(room, "How long do we have to keep links?"))
+                .contains("Do you mean")
+                .doesNotContain("five years");
+        assertThat(say(room, "Yes.")).contains("five years");
         assertThat(say(room, "I'm stuck.")).contains("Would you like a hint?");
         assertThat(say(room, "Yes, give me a hint.")).contains("how much traffic");
+        assertThat(say(room, "Should I start drawing?")).contains("How many requests");
         assertThat(api.form(room + "/observe", Map.of()).statusCode()).isEqualTo(204);
     }
 
@@ -311,7 +315,7 @@ class DesignPagesTest {
                 .contains("How does your drawing meet")
                 .doesNotContain("Looks great.");
         post(room + "/draw", Map.of("text", SOUND));
-        assertThat(say(room, "That's my design.")).contains("handles the peak");
+        assertThat(say(room, "Does this look right?")).contains("handles the peak");
     }
 
     @Test
@@ -374,7 +378,7 @@ class DesignPagesTest {
         help(room, "Key the table by its code.", 2);
         post(room + "/go", Map.of("step", "deep-dive"));
         for (int dive = 0; dive < 4; dive++) {
-            if (page(room).contains("Predict it first.")) {
+            if (page(room).contains("Tell the interviewer what you expect")) {
                 post(room + "/run", Map.of("errors", "0", "latency", "25"));
             }
             say(room, Map.of("text", "The other machine takes over.", "as", "explain"));

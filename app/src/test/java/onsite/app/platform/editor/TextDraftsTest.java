@@ -147,6 +147,8 @@ class TextDraftsTest {
         post(
                 room + "/say",
                 Map.of("text", "Requests at peak: 100,000 a day times 101, over 86,400 seconds, times two."));
+        assertThat(draft(address)).as("while it's only proposed").isEqualTo("2 + 2");
+        post(room + "/accept", Map.of());
         String heard = page(room).select("#sum-requests").attr("data-text");
         assertThat(heard).contains("86");
         assertThat(draft(address)).isEqualTo(heard);

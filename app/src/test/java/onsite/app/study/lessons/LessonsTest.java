@@ -18,8 +18,9 @@ import onsite.app.TestContent;
 import onsite.app.TestContext;
 import onsite.app.platform.command.CommandContext;
 import org.jsoup.Jsoup;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -73,14 +74,14 @@ class LessonsTest {
             """;
 
     @TempDir
-    private static Path home;
+    private Path home;
 
     @TempDir
     private static Path content;
 
-    private static CommandContext context;
-    private static Server server;
-    private static ApiClient api;
+    private CommandContext context;
+    private Server server;
+    private ApiClient api;
 
     @BeforeAll
     static void start() throws Exception {
@@ -104,13 +105,17 @@ class LessonsTest {
                 "lessons/links.md",
                 "# Links\n\n[Gone](/lab/gone)\n\n" + QUIZ + "\n## Practice\n\n[Shorten](/design/url-shortener)\n");
         write("designs/url-shortener/worked.md", "# Design a shortener\n\nLinks get short. Use a counter.\n");
+    }
+
+    @BeforeEach
+    void serve() throws Exception {
         context = TestContext.of(home, content, System.out, Clock.systemUTC());
         server = Server.start(context, 0);
         api = new ApiClient(server);
     }
 
-    @AfterAll
-    static void stop() {
+    @AfterEach
+    void stop() {
         server.close();
     }
 
@@ -127,11 +132,11 @@ class LessonsTest {
         Files.writeString(content.resolve(file), text);
     }
 
-    private static String page(String address) throws Exception {
+    private String page(String address) throws Exception {
         return RecordedVersion.readable(api.get(address).body());
     }
 
-    private static String sent(String address, Map<String, String> fields) throws Exception {
+    private String sent(String address, Map<String, String> fields) throws Exception {
         var response = api.form(address, fields);
         assertThat(response.statusCode()).as(response.body()).isIn(200, 303);
         return response.headers().firstValue("Location").orElse(response.body());
@@ -211,7 +216,7 @@ class LessonsTest {
                 .doesNotContain("You read the worked design first");
     }
 
-    private static String debrief(String room) throws Exception {
+    private String debrief(String room) throws Exception {
         sent(room + "/go", Map.of("step", "estimate"));
         sent(
                 room + "/draw",

@@ -145,4 +145,9 @@ public record Architecture(
         }
         return Optional.of(sum);
     }
+
+    /// The same load and run, with these components instead.
+    public Architecture withParts(SequencedMap<String, Component> parts) {
+        return new Architecture(requests, parts, events, warmup, duration, seed, budget, slice);
+    }
 }

@@ -8,7 +8,8 @@ import java.util.function.UnaryOperator;
 ///
 /// @param kinds the kinds of request that make this call; empty for all
 /// @param share the probability that it happens
-/// @param times how often it's repeated; sequentially, unless it's `parallel` or asynchronous
+/// @param times how often it's repeated; sequentially, unless it's `parallel` or asynchronous. 0 for a path that
+/// carries data, but no load
 /// @param parallel start the next call at the same time
 /// @param waits whether it's synchronous
 /// @param write write through a cache, even on a hit
@@ -86,7 +87,16 @@ public record Call(
     }
 
     public Call withoutWaiting() {
-        return new Call(to, kinds, share, times, parallel, false, write, keyed, delay, patience, returns);
+        return withWaiting(false);
+    }
+
+    public Call withWaiting(boolean changed) {
+        return new Call(to, kinds, share, times, parallel, changed, write, keyed, delay, patience, returns);
+    }
+
+    /// The same call, before the [CycleResolver] has looked at it.
+    public Call unresolved() {
+        return new Call(to, kinds, share, times, parallel, waits, write, keyed, delay, patience, false);
     }
 
     Call returning() {

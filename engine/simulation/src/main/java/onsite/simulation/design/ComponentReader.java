@@ -10,7 +10,7 @@ import onsite.exercise.KebabCaseEnum;
 
 /// Reads one component.
 ///
-/// @param isSketch whether the caller supplies speeds and hit rates
+/// @param isSketch whether the caller supplies speeds, hit rates and missing sizes
 record ComponentReader(CallReader calls, boolean isSketch) {
     private static final String KEYS =
             "kind servers machines slots service queue blocking shed errors hits keys capacity skew"
@@ -34,8 +34,8 @@ record ComponentReader(CallReader calls, boolean isSketch) {
         }
         Deployment deployment = DeploymentReader.read(keys, kind, assumed.product());
         int slots = keys.whole("slots", kind.map(ComponentKind::slots).orElse(1), 1, SERVERS_MAX);
-        if (deployment instanceof Deployment.Machines) {
-            requireSize(name, value, keys, kind);
+        if (deployment instanceof Deployment.Machines && !isSketch && !keys.has("servers") && !keys.has("machines")) {
+            value.mistake(name + " has no servers: write how many requests it serves at once: servers: 4");
         }
         if (keys.has("servers")) {
             keys.refuse("machines", "machines × slots is the number of servers: remove servers or machines");
@@ -106,18 +106,6 @@ record ComponentReader(CallReader calls, boolean isSketch) {
                 .orElse(new YamlMapping(Map.of()));
         return new Assumptions(
                 product, assumed.read("takes", UnitParser::seconds), assumed.read("hits", UnitParser::share));
-    }
-
-    private void requireSize(String name, YamlValue value, YamlMapping keys, Optional<ComponentKind> kind) {
-        if (keys.has("servers") || keys.has("machines")) {
-            return;
-        }
-        if (!isSketch) {
-            value.mistake(name + " has no servers: write how many requests it serves at once: servers: 4");
-        } else if (kind.filter(each -> each == ComponentKind.MEMORY || each == ComponentKind.EXTERNAL)
-                .isEmpty()) {
-            value.mistake(name + " has no machines: write how many, such as machines: 2");
-        }
     }
 
     private static Optional<Integer> servers(YamlMapping keys, int slots, int least) {

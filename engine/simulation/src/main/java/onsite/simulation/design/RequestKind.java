@@ -21,4 +21,8 @@ public record RequestKind(String name, LoadPattern load, String entry, RetryPoli
                 ? new RequestKind(name, open.times(factor), entry, patience, objective)
                 : this;
     }
+
+    public RequestKind enteringAt(String component) {
+        return new RequestKind(name, load, component, patience, objective);
+    }
 }

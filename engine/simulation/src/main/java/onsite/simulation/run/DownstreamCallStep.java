@@ -50,7 +50,7 @@ final class DownstreamCallStep extends DownstreamStep {
     @Override
     @Nullable
     DownstreamCallStep choose(Request request) {
-        boolean happens = isFor(request) && (share >= 1 || world.random.nextDouble() < share);
+        boolean happens = times > 0 && isFor(request) && (share >= 1 || world.random.nextDouble() < share);
         return happens ? this : null;
     }
 

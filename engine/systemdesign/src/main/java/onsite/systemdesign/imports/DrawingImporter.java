@@ -122,7 +122,7 @@ public final class DrawingImporter {
             text = call.label().isEmpty() ? text : arrow.saveIn(text);
         } else {
             // The editor may assume that nobody waits for a queue, but the drawing doesn't say so.
-            text = DiagramEditor.setCall(DiagramEditor.connect(text, from, to), from, to, "wait", "");
+            text = DiagramEditor.connect(text, from, to, true);
             text = call.label().isEmpty() ? text : DiagramEditor.setCall(text, from, to, "label", call.label());
         }
     }

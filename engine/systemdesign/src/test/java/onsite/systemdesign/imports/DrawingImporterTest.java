@@ -63,8 +63,7 @@ final class DrawingImporterTest {
         String design = imported("User --> API -->|90% async| Kafka -.-> Workers --> Redis --> Postgres")
                 .text();
         assertThat(design).contains("label: 90% async").doesNotContain("wait", "share", "hits", "for:");
-        assertThat(DiagramShapeExtractor.of(design).orElseThrow())
-                .allMatch(part -> part.setting("machines").equals("1"));
+        assertThat(DiagramShapeExtractor.of(design).orElseThrow()).noneMatch(part -> part.has("machines"));
     }
 
     @Test

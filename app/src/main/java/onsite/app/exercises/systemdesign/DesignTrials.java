@@ -1,0 +1,186 @@
+package onsite.app.exercises.systemdesign;
+
+import io.javalin.http.Context;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import onsite.app.platform.context.AppContext;
+import onsite.app.platform.modelclient.LanguageModelClient;
+import onsite.app.platform.modelclient.ModelTurns;
+import onsite.app.platform.refusal.Refusals;
+import onsite.app.platform.session.Session;
+import onsite.app.platform.store.SerialTaskRunner;
+import onsite.coach.session.TimedEvent;
+import onsite.interviewer.Evidence;
+import onsite.interviewer.Move;
+import onsite.interviewer.Reply;
+import onsite.rubrics.RouteNotes;
+import onsite.rubrics.RouteRequest;
+import onsite.systemdesign.DeepDiveQuestion;
+import onsite.systemdesign.DesignEvent;
+import onsite.systemdesign.DesignEvent.Trial;
+/// Moves a design interview on. Before a simulation, a model takes notes on the design, and the interviewer says it
+/// back.
+///
+/// @param waits whether the interviewer then waits for the candidate to agree. A script has nobody to ask, so it goes
+///     on with what was said back
+import onsite.systemdesign.DesignPhase;
+import onsite.systemdesign.DesignSession;
+import onsite.systemdesign.DesignSimulator;
+import onsite.systemdesign.DrawingCheck;
+import onsite.systemdesign.ReadBack;
+import onsite.systemdesign.SimulationOutcome;
+
+record DesignTrials(AppContext app, SerialTaskRunner simulations, boolean waits) {
+    /// The room's forms send the field `review`.
+    static DesignTrials of(AppContext app, SerialTaskRunner simulations, Context context) {
+        return new DesignTrials(app, simulations, context.formParam("review") != null);
+    }
+
+    /// Does whatever comes next, for a candidate who has said so.
+    void moveOn(Session<DesignEvent, DesignSession> session) {
+        DesignSession now = session.state();
+        Optional<Trial> pending = now.review().pending();
+        if (pending.isPresent()) {
+            start(session, pending.get());
+            return;
+        }
+        switch (now.step()) {
+            case CLARIFY ->
+                session.append(new DesignEvent.Go(now.hasAllEstimates() ? DesignPhase.DESIGN : DesignPhase.ESTIMATE));
+            case ESTIMATE -> session.append(new DesignEvent.Go(DesignPhase.DESIGN));
+            case DESIGN, DEEP_DIVE, WRAP_UP -> leaveQuestion(session);
+        }
+    }
+
+    private void leaveQuestion(Session<DesignEvent, DesignSession> before) {
+        boolean failed = before.state()
+                .discussed()
+                .filter(dive -> !dive.isGrowth() && before.state().failed(dive))
+                .isPresent();
+        Session<DesignEvent, DesignSession> session = failed ? withNotes(before) : before;
+        DesignSession now = session.state();
+        boolean isUntried = now.discussed()
+                .filter(dive -> dive.event().isPresent() && now.last(dive).isEmpty())
+                .isPresent();
+        if (now.understood().isPresent() && (isUntried || (failed && now.hasChangedSinceRun()))) {
+            start(session, Trial.FAULT);
+        } else if (now.step() == DesignPhase.DESIGN) {
+            start(session, Trial.PEAK);
+        } else if (!now.isWrappingUp() || now.openInvariant().isPresent()) {
+            session.append(new DesignEvent.Next());
+        }
+    }
+
+    /// Runs a simulation, unless the candidate first has to agree to the design. Asking again is agreeing.
+    Session<DesignEvent, DesignSession> start(Session<DesignEvent, DesignSession> before, Trial trial) {
+        boolean agrees = before.state().review().pending().equals(Optional.of(trial));
+        Session<DesignEvent, DesignSession> session = agrees || before.state().isOver() ? before : withNotes(before);
+        ReadBack review = session.state().review();
+        if (waits && !agrees && review.isDue(trial)) {
+            return session.append(review.begin(trial));
+        }
+        if (!session.state().isOver()) {
+            session = session.appendAll(confirmation(session.state(), agrees));
+            new DesignDrafts(session).followEstimates();
+        }
+        return switch (trial) {
+            case PEAK -> runPeak(session);
+            case FAULT -> runFault(session);
+            case FINAL -> end(session);
+        };
+    }
+
+    private static List<DesignEvent> confirmation(DesignSession now, boolean wasAsked) {
+        List<DesignEvent> events = new ArrayList<>();
+        String news = wasAsked ? "" : now.review().sayBack();
+        if (!news.isEmpty()) {
+            events.add(DesignEvent.Talk.unprompted(Reply.of(Move.ANSWER, news)));
+        }
+        events.add(now.review().confirmation(wasAsked));
+        return events;
+    }
+
+    /// Blocks until the model in Setup has replied. If it fails, the earlier notes or the guesses stand.
+    Session<DesignEvent, DesignSession> withNotes(Session<DesignEvent, DesignSession> session) {
+        Optional<LanguageModelClient> model = app.ownModel().get();
+        if (model.isEmpty()
+                || !session.state().review().needsNotes()
+                || ModelTurns.keepsFailing(DesignTurn.failureAges(app, session))) {
+            return session;
+        }
+        RouteRequest request = session.state().review().request();
+        Optional<RouteNotes> notes;
+        try {
+            notes = request.check(model.get().reader().model().reply(List.of(request.text())));
+        } catch (LanguageModelClient.Unavailable _) {
+            notes = Optional.empty();
+        }
+        var source = app.ownModel().takesNotes(app.now()) ? Evidence.Source.NOTED : Evidence.Source.PROPOSED;
+        Session<DesignEvent, DesignSession> latest = withNewTalk(session);
+        return notes.map(it -> latest.append(new DesignEvent.Trace(it, source))).orElse(latest);
+    }
+
+    /// An invalid drawing stays where it is, with its errors. Without any, the questions go on.
+    private Session<DesignEvent, DesignSession> runPeak(Session<DesignEvent, DesignSession> session) {
+        var onward = new DesignEvent.Go(DesignPhase.DEEP_DIVE);
+        if (!session.state().hasDrawn()) {
+            return session.append(onward);
+        }
+        return run(session, Optional.empty()).map(ran -> ran.append(onward)).orElseGet(() -> cannotRun(session));
+    }
+
+    private Session<DesignEvent, DesignSession> runFault(Session<DesignEvent, DesignSession> session) {
+        Optional<DeepDiveQuestion> dive =
+                session.state().current().filter(each -> each.event().isPresent());
+        if (dive.isEmpty()) {
+            throw Refusals.invalid("Nothing to run", "This question has no simulation to run.");
+        }
+        return run(session, dive).orElseGet(() -> cannotRun(session).append(new DesignEvent.Go(DesignPhase.DESIGN)));
+    }
+
+    private static Session<DesignEvent, DesignSession> cannotRun(Session<DesignEvent, DesignSession> session) {
+        return session.append(DesignEvent.Talk.unprompted(
+                Reply.of(Move.ANSWER, DrawingCheck.of(session.state()).objection())));
+    }
+
+    /// @return empty if the design is invalid
+    private Optional<Session<DesignEvent, DesignSession>> run(
+            Session<DesignEvent, DesignSession> session, Optional<DeepDiveQuestion> dive) {
+        DesignSession now = session.state();
+        return now.drawn((_, _) -> {}).map(drawing -> {
+            var simulator = new DesignSimulator(now.interview(), now.scale(), drawing);
+            SimulationOutcome outcome =
+                    simulations.inTurn(() -> dive.map(simulator::run).orElseGet(simulator::peak));
+            String unmet = now.isRepair() ? drawing.hint(dive) : drawing.question(dive);
+            Map<String, String> predicted = dive.map(now::predictionsFor).orElse(Map.of());
+            return withNewTalk(session)
+                    .append(new DesignEvent.Run(dive.map(DeepDiveQuestion::id).orElse(""), outcome, unmet, predicted));
+        });
+    }
+
+    /// People talk and move parts while a simulation runs, which mustn't drop its result.
+    private static Session<DesignEvent, DesignSession> withNewTalk(Session<DesignEvent, DesignSession> session) {
+        Session<DesignEvent, DesignSession> latest = session.reloaded();
+        boolean onlyTalkOrDrafts = latest.events().stream()
+                .skip(session.events().size())
+                .map(TimedEvent::event)
+                .allMatch(each -> each instanceof DesignEvent.Talk
+                        || each instanceof DesignEvent.Observe
+                        || each instanceof DesignEvent.Draw
+                        || each instanceof DesignEvent.Note);
+        return onlyTalkOrDrafts
+                        && latest.state().drawing().equals(session.state().drawing())
+                ? latest
+                : session;
+    }
+
+    /// Simulates the final design, which takes seconds, and ends the interview.
+    private Session<DesignEvent, DesignSession> end(Session<DesignEvent, DesignSession> session) {
+        var measure = new DesignEvent.Measure(simulations.inTurn(session.state()::measure));
+        Session<DesignEvent, DesignSession> latest = withNewTalk(session);
+        int points = latest.after(List.of(measure)).result().points();
+        return latest.appendAll(List.of(measure, new DesignEvent.End(String.valueOf(points))));
+    }
+}

@@ -1,0 +1,43 @@
+package onsite.systemdesign;
+
+import onsite.simulation.design.ComponentKind;
+/// Draws as the whiteboard does: by name, and with no settings.
+
+final class Board {
+    private String text = "";
+
+    /// @param chains such as `Gateway > API > DB`
+    static Board of(String... chains) {
+        return new Board().with(chains);
+    }
+
+    Board with(String... chains) {
+        for (String chain : chains) {
+            String previous = "";
+            for (String name : chain.split(" > ", -1)) {
+                if (!DiagramShapeExtractor.names(text).contains(name)) {
+                    text = DiagramEditor.add(
+                                    text, name, PartType.guess(name).orElse(PartType.of(ComponentKind.SERVICE)), true)
+                            .text();
+                }
+                text = previous.isEmpty() ? text : DiagramEditor.connect(text, previous, name, true);
+                previous = name;
+            }
+        }
+        return this;
+    }
+
+    Board setting(String from, String to, String key, String value) {
+        text = DiagramEditor.setCall(text, from, to, key, value);
+        return this;
+    }
+
+    Board sized(String part, int machines) {
+        text = new PartSettings(true).set(text, part, "machines", String.valueOf(machines));
+        return this;
+    }
+
+    String text() {
+        return text;
+    }
+}
