@@ -159,8 +159,13 @@ record OpenQuestions(UnderstoodDesign understood, ScaleParameters scale) {
                 .cost()
                 .filter(budget -> understood.design().cost() > budget.limit(scale))
                 .isPresent();
-        Optional<String> part = mostExpensive().map(Component::name);
-        if (!isOverBudget || part.isEmpty() || understood.meant().drawn().hasSize(part.get())) {
+        // The candidate's own count, or the least that's ever run, doesn't depend on the load.
+        Optional<String> part = mostExpensive()
+                .filter(it -> it.machines() > 2)
+                .filter(it -> it.deployment() instanceof Deployment.Managed
+                        || understood.design().elastic().contains(it.name()))
+                .map(Component::name);
+        if (!isOverBudget || part.isEmpty()) {
             return Stream.empty();
         }
         return understood.interview().requests().stream()

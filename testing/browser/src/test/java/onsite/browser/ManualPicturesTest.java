@@ -152,12 +152,9 @@ final class ManualPicturesTest {
         assertThat(page.locator("#sum-requests")).containsText("/s");
         page.getByLabel("Storage for 5 years").fill(millions + "M ÷ 5 × 1 KB × 365 × 5");
         assertThat(page.locator("#sum-storage")).containsText("B");
-        while (page.locator("#canvas").count() == 0) { // the interviewer asks for each skipped estimate
-            String asked = page.locator("#talk-log .latest").innerText();
-            visit.button("Done estimating").click();
-            assertThat(page.locator("#talk-log .latest")).not().hasText(asked);
-            page.waitForLoadState();
-        }
+        visit.button("Done estimating").click();
+        assertThat(visit.button("Done designing")).isVisible();
+        page.waitForLoadState();
 
         long size = Math.ceilDiv(millions * feeds, 200);
         page.getByText("Your design as text").click();
@@ -170,12 +167,13 @@ final class ManualPicturesTest {
         saveWindow(page, "whiteboard");
 
         visit.button("Done designing").click();
+        visit.button("That's right, run it").click();
         assertThat(page.locator(".diving h2")).containsText("The cache dies");
         page.getByLabel("How many requests fail?").fill("1");
         page.getByLabel("What's the p99 now?").fill("150");
         visit.button("Run it").click();
         assertThat(page.locator("#result")).hasText("Objective missed");
-        resize(visit, 1380, 1200);
+        resize(visit, 1380, 1900);
         saveParts(page, "design", ".diving .result-head", ".diving .two");
     }
 

@@ -2,6 +2,7 @@ package onsite.browser;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 
+import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -41,11 +42,10 @@ final class SystemDesignTest {
                     .containsText(String.format(Locale.ROOT, "%,.0f/s", millions * 1e6 * feeds / 86_400));
             assertThat(page.locator("#talk-log .latest")).containsText("That's the average.");
             visit.seeNoBarrier("estimates");
-            visit.button("Done estimating").click();
-            assertThat(page.locator("#talk-log .latest")).containsText("far too low");
             page.getByLabel("Requests at peak").fill(average + " × 3");
             say(page, "For storage, " + millions + "M divided by 5, times 1 KB, times 365, times 5.");
             assertThat(page.locator("#talk-log .latest")).containsText("for “Storage for 5 years.”");
+            visit.button("That's right").click();
             assertThat(page.getByLabel("Storage for 5 years")).hasValue(Pattern.compile("365"));
             visit.button("Done estimating").click();
 
@@ -53,11 +53,16 @@ final class SystemDesignTest {
             page.locator("#api").fill("GET /feed?before=ID returns 20 posts");
             visit.seeNoBarrier("a drawing");
             visit.button("Done designing").click();
-
+            assertThat(page.locator("#review")).containsText("Service reads from Database, then reads from Cache.");
+            visit.seeNoBarrier("a design said back");
+            say(page, "Yes.");
             assertThat(page.locator(".diving h2")).containsText("The cache dies");
             page.getByLabel("How many requests fail?").fill("0");
             page.getByLabel("What's the p99 now?").fill("300");
             visit.button("Run it").click();
+            assertThat(page.locator("#review")).containsText("What does Service do if Cache doesn't answer?");
+            visit.button("The request fails").click();
+            visit.button("That's right, run it").click();
             assertThat(page.locator("#result")).hasText("Objective missed");
             assertThat(page.locator(".diving td.bad").first()).containsText("%");
             page.locator("#say").fill("Should I add replicas? I think so.");
@@ -87,6 +92,32 @@ final class SystemDesignTest {
                     .containsText(String.format(Locale.ROOT, "%,d machines", 14 * size));
             visit.button("Run it again").click();
             assertThat(page.locator("#result")).hasText("Objective missed");
+        }
+    }
+
+    @Test
+    void aRouteIsCorrectedByClickingBoxes(Stage stage) {
+        try (Visit visit = stage.visit()) {
+            Page page = Whiteboard.inNewInterview(visit).page();
+            var board = new Whiteboard(page);
+            page.getByText("Your design as text").click();
+            page.locator("#drawing")
+                    .fill(
+                            "components: {web: {kind: service, calls: [links]}, links: {kind: database}, log: {kind: queue}}");
+            assertThat(page.locator("[data-component]")).hasCount(3);
+            board.saved();
+            visit.button("Done designing").click();
+            assertThat(page.locator("#review")).containsText("None of these requests uses Log.");
+            page.waitForLoadState();
+
+            page.getByLabel("Correct the route of create").click();
+            board.part("web").click();
+            board.part("log").click();
+            Locator form = page.locator("details[open] > form.walk");
+            form.getByLabel("What it does").last().selectOption("writes");
+            visit.seeNoBarrier("a route's form");
+            form.getByText("Save the route").click();
+            assertThat(page.locator("#review")).containsText("After the answer has gone out, Web writes to Log.");
         }
     }
 

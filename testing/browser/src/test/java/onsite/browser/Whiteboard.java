@@ -15,13 +15,9 @@ record Whiteboard(Page page) {
         Page page = visit.open("/design/url-shortener").page();
         page.locator(".rounds button").first().click(); // another test may have left an interview open
         visit.button("I know enough").click();
-        assertThat(visit.button("Done estimating")).isVisible();
-        while (page.locator("#canvas").count() == 0) { // the interviewer asks for each skipped estimate
-            String asked = page.locator("#talk-log .latest").innerText();
-            visit.button("Done estimating").click();
-            assertThat(page.locator("#talk-log .latest")).not().hasText(asked);
-            page.waitForLoadState();
-        }
+        visit.button("Done estimating").click();
+        assertThat(visit.button("Done designing")).isVisible();
+        page.waitForLoadState();
         return new Whiteboard(page).focus();
     }
 

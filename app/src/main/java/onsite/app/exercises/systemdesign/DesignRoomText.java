@@ -55,13 +55,13 @@ record DesignRoomText(DesignRoomView room) {
     }
 
     private String heard() {
-        HeardView heard = room.heard();
+        DesignHeardView heard = room.heard();
         Stream<String> notes = Stream.of(
                         heard.proposals().stream()
                                 .map(each -> "%s: %s (not confirmed yet)".formatted(each.name(), each.words())),
-                        heard.routes().stream().map(HeardView.Route::words),
+                        heard.routes().stream().map(DesignHeardView.Route::words),
                         heard.remarks().stream(),
-                        heard.settings().stream().map(HeardView.Setting::words))
+                        heard.settings().stream().map(DesignHeardView.Setting::words))
                 .flatMap(it -> it);
         Stream<String> open = room.now().review().questions().stream()
                 .map(each -> "`%s`: %s %s"

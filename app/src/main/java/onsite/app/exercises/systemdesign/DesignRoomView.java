@@ -12,6 +12,7 @@ import onsite.app.platform.context.AppContext;
 import onsite.app.platform.modelclient.StoredRemark;
 import onsite.app.platform.session.Session;
 import onsite.app.platform.web.PageDraft;
+import onsite.coach.session.TimedEvent;
 import onsite.exercise.interview.RoundOutline;
 import onsite.exercise.interview.RoundType;
 import onsite.interviewer.Evidence;
@@ -109,6 +110,16 @@ public record DesignRoomView(
                 : "";
     }
 
+    /// What the interviewer has noted in the latest message, where it counts already.
+    public List<String> justNoted() {
+        return session.events().reversed().stream()
+                .map(TimedEvent::event)
+                .takeWhile(event -> !event.isMessage())
+                .flatMap(event -> heard().words(event).stream())
+                .toList()
+                .reversed();
+    }
+
     public boolean offersHint() {
         return now().transcript().all().pending().move() == Move.OFFER_HINT;
     }
@@ -134,8 +145,8 @@ public record DesignRoomView(
                         now().last(dive).map(run -> new SimulationResultView(dive, run, now()))));
     }
 
-    public HeardView heard() {
-        return new HeardView(now());
+    public DesignHeardView heard() {
+        return new DesignHeardView(now());
     }
 
     /// Tells the candidate that the rules have changed since the interview began; empty if they haven't.

@@ -11,6 +11,7 @@ import onsite.app.platform.whiteboard.WhiteboardView;
 import onsite.simulation.design.ComponentKind;
 import onsite.systemdesign.CandidateDesign;
 import onsite.systemdesign.ComponentServiceTimes;
+import onsite.systemdesign.DesignPhase;
 import onsite.systemdesign.DesignSession;
 import onsite.systemdesign.DiagramShapeExtractor;
 import onsite.systemdesign.DiagramShapeExtractor.Shape;
@@ -81,6 +82,11 @@ public record DiagramEditorView(
 
     public List<String> remarks() {
         return drawing.map(CandidateDesign::remarks).orElse(List.of());
+    }
+
+    /// Until the design begins, the candidate has to ask what it has to do.
+    public boolean showsNeeds() {
+        return now.step().compareTo(DesignPhase.DESIGN) >= 0;
     }
 
     public List<String> names() {

@@ -21,6 +21,9 @@
     @endif
     @endfor
     @endfor
+    @if(!view.justNoted().isEmpty())
+    <p class="hint-line" id="just-noted">Noted under <a href="#design-heard">What I heard</a>: ${String.join(" · ", view.justNoted())}</p>
+    @endif
     @if(!view.notice().isEmpty())
     <p class="hint-line" id="new-rules">${view.notice()}</p>
     @endif

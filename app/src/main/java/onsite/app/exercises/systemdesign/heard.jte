@@ -1,6 +1,6 @@
 @param onsite.app.exercises.systemdesign.DesignRoomView view
 !{var now = view.now();}
-<section class="stack" id="heard" aria-labelledby="heard-title">
+<section class="stack" id="design-heard" aria-labelledby="heard-title">
   <h3 id="heard-title">What I heard</h3>
   <p class="hint-line">Say it whenever you like, or type it here. Correct anything that I got wrong.</p>
   @template.exercises.systemdesign.understanding(heard = view.heard(), address = view.address())

@@ -1,6 +1,7 @@
 @import onsite.app.platform.web.Icons
 @param onsite.app.exercises.systemdesign.DiagramEditorView board
 <div class="stack" id="needs">
+  @if(board.showsNeeds())
   <h3>What it has to do</h3>
   <ul class="needs">
     @for(var need : board.needs())
@@ -13,6 +14,7 @@
     </li>
     @endfor
   </ul>
+  @endif
   @if(!board.cost().isEmpty())
   <p id="cost" class="${board.overBudget() ? "bad" : null}">
     <strong>${board.cost()}</strong> a month

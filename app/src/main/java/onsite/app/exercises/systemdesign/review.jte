@@ -1,4 +1,4 @@
-@param onsite.app.exercises.systemdesign.HeardView heard
+@param onsite.app.exercises.systemdesign.DesignHeardView heard
 @param String address
 !{var questions = heard.now().review().questions();}
 <div id="review">

@@ -1,5 +1,5 @@
 @import onsite.app.exercises.systemdesign.DesignRoomView
-@param onsite.app.exercises.systemdesign.HeardView heard
+@param onsite.app.exercises.systemdesign.DesignHeardView heard
 @param String address
 @for(var route : heard.routes())
 <div class="route" data-route="${route.pairs()}" data-shown="${heard.isInReview() && route.first()}">

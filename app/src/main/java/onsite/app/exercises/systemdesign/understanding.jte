@@ -1,5 +1,5 @@
 @import onsite.app.exercises.systemdesign.DesignRoomView
-@param onsite.app.exercises.systemdesign.HeardView heard
+@param onsite.app.exercises.systemdesign.DesignHeardView heard
 @param String address
 <div class="stack" id="understanding">
   @for(var note : heard.descriptions())

@@ -6,6 +6,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 /// The view model of “What I heard”: the interviewer's notes, with what it takes to correct them.
 import onsite.app.platform.text.RecordJson;
+import onsite.interviewer.Observation;
+import onsite.systemdesign.Decision;
+import onsite.systemdesign.DesignEvent;
 import onsite.systemdesign.DesignSession;
 import onsite.systemdesign.DiagramLayout;
 import onsite.systemdesign.Estimate;
@@ -15,7 +18,7 @@ import onsite.systemdesign.RouteStep;
 import onsite.systemdesign.RouteWording;
 import onsite.systemdesign.UnderstoodDesign;
 
-public record HeardView(DesignSession now) {
+public record DesignHeardView(DesignSession now) {
     public record Note(String id, String name, String words, String quote) {}
 
     /// @param pairs the ends of its steps as JSON, for the board to light up
@@ -48,6 +51,26 @@ public record HeardView(DesignSession now) {
                             heard.evidence().quote())));
         }
         return notes;
+    }
+
+    /// Empty unless the event is a model's note that counts, and that the candidate may see.
+    Optional<String> words(DesignEvent event) {
+        return switch (event) {
+            case DesignEvent.Observe(Observation.Estimate heard)
+            when heard.evidence().counts() ->
+                now.interview().estimates().stream()
+                        .filter(each -> each.id().equals(heard.id()))
+                        .map(each -> each.label() + ": " + now.resultOf(heard))
+                        .findFirst();
+            case DesignEvent.Observe(Observation.Description heard) ->
+                descriptions().stream()
+                        .filter(note -> note.id().equals(heard.topic()))
+                        .map(Note::name)
+                        .findFirst();
+            case DesignEvent.Settle(Decision decision)
+            when !decision.evidence().quote().isEmpty() -> Optional.of(decision.sentence());
+            default -> Optional.empty();
+        };
     }
 
     /// Only the API and the tables. The other topics would give away questions that are yet to come.
