@@ -168,7 +168,8 @@ final class MeantDesign {
         }
         design = CycleResolver.resolve(design);
         for (RequestType type : interview.requests()) {
-            design = decided(withReplication(design, type), type);
+            // A fallback can close a cycle, too.
+            design = withoutCycles(decided(withReplication(design, type), type), type);
         }
         design = design.withComponents(this::withMachines);
         boolean isAllStated = interview.requests().stream().allMatch(type -> isStated(type.id()));
@@ -209,7 +210,8 @@ final class MeantDesign {
             return part.withSteps(
                     Stream.concat(others.calls().stream(), resolved.calls().stream())
                             .toList(),
-                    others.misses());
+                    Stream.concat(others.misses().stream(), resolved.misses().stream())
+                            .toList());
         });
     }
 

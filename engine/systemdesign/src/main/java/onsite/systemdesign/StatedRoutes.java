@@ -2,6 +2,7 @@ package onsite.systemdesign;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -9,6 +10,7 @@ import java.util.Optional;
 ///
 /// @param routes by request, or [RouteNotes#BACKGROUND]
 /// @param decisions later ones win
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -64,12 +66,20 @@ record StatedRoutes(Map<String, Route> routes, List<Decision> decisions) {
                         new Evidence(source, count.quote()),
                         parts)));
         new TreeMap<>(notes.routes()).forEach((request, steps) -> {
+            Set<List<String>> taken = new HashSet<>();
             for (RouteNotes.Step step : steps) {
-                new TreeMap<>(step.settings())
-                        .forEach((key, said) -> found.add(Decision.Name.inNotes(key)
-                                .map(name -> new Decision.Subject(name, request, step.from(), step.to()))
-                                .flatMap(subject -> Decision.checked(
-                                        subject, said.value(), new Evidence(source, said.quote()), parts))));
+                var settings = new TreeMap<>(step.settings());
+                // An arrow may be taken twice, such as to reserve and later to confirm. The first time decides who
+                // waits.
+                if (!taken.add(List.of(step.from(), step.to()))) {
+                    settings.keySet()
+                            .removeIf(
+                                    key -> Decision.Name.inNotes(key).equals(Optional.of(Decision.Name.BEFORE_REPLY)));
+                }
+                settings.forEach((key, said) -> found.add(Decision.Name.inNotes(key)
+                        .map(name -> new Decision.Subject(name, request, step.from(), step.to()))
+                        .flatMap(subject ->
+                                Decision.checked(subject, said.value(), new Evidence(source, said.quote()), parts))));
             }
         });
         return found.stream().flatMap(Optional::stream).toList();

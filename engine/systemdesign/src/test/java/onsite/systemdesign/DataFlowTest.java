@@ -150,4 +150,35 @@ class DataFlowTest {
                         .noneMatch(need -> need.says().equals("A product change reaches the index")))
                 .isEqualTo(isInTime);
     }
+
+    @Test
+    void aLaterWriteOnTheSameArrowDoesNotUndoTheWaitForTheFirst() {
+        Candidate candidate = new Candidate("url-shortener")
+                .conversing()
+                .draws(Board.of("API > DB").text())
+                .says("I reserve the code first, and mark it as scanned afterward.")
+                .isTraced("""
+                        {'routes': {'create': [
+                          {'from': 'API', 'to': 'DB', 'writes': ['link'], 'beforeReply': {'value': true, 'quote': 'reserve the code first'}},
+                          {'from': 'API', 'to': 'DB', 'writes': ['link'], 'beforeReply': {'value': false, 'quote': 'as scanned afterward'}}]}}""");
+        assertThat(problem(candidate)).isEmpty();
+    }
+
+    @Test
+    void aFallbackToAnEarlierPartDoesNotCutTheRouteShort() {
+        Candidate candidate = new Candidate("chat-system")
+                .conversing()
+                .draws(Board.of("LB > Chat service > DB", "LB > WS gateway > Chat service > Kafka > Workers > Redis")
+                        .text())
+                .says("Without Redis, the workers tell every gateway.")
+                .isTraced("""
+                        {'routes': {
+                          'history': [{'from': 'LB', 'to': 'Chat service'}, {'from': 'Chat service', 'to': 'DB', 'reads': ['message']}],
+                          'send': [{'from': 'LB', 'to': 'WS gateway'}, {'from': 'WS gateway', 'to': 'Chat service'},
+                            {'from': 'Chat service', 'to': 'DB', 'writes': ['message']}, {'from': 'Chat service', 'to': 'Kafka', 'writes': ['message']},
+                            {'from': 'Workers', 'to': 'Kafka', 'reads': ['message']},
+                            {'from': 'Workers', 'to': 'Redis', 'reads': ['presence'], 'given': true,
+                             'onFailure': {'value': 'fallback WS gateway', 'quote': 'tell every gateway'}}]}}""");
+        assertThat(problem(candidate)).isEmpty();
+    }
 }
