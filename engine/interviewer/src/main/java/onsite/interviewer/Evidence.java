@@ -1,11 +1,11 @@
 package onsite.interviewer;
 
 import onsite.exercise.KebabCaseEnum;
+import onsite.rubrics.Turn;
+
 /// What an [Observation] rests on. The components are part of the data format.
 ///
 /// @param quote the candidate's own words; empty if they used a form, or a rule guessed from the drawing
-import onsite.rubrics.Turn;
-
 public record Evidence(Source source, String quote) {
     /// The candidate filled in a field.
     public static final Evidence ENTERED = new Evidence(Source.CONFIRMED, "");

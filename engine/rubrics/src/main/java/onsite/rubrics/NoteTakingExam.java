@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-/// Conversations with known notes, which tell a faithful note taker from one that overlooks, corrects or improves
-/// what the candidate said. A model wrote and labeled them.
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
+/// Conversations with known notes, which tell a faithful note taker from one that overlooks, corrects or improves
+/// what the candidate said. A model wrote and labeled them.
 public final class NoteTakingExam {
     private static final int FOUND_PERCENT = 85;
     private static final String UNREADABLE = "It didn't reply in the format that Onsite asked for.";

@@ -5,15 +5,15 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
 /// A request that asks a model how each request travels through a design, and the check of its reply.
 ///
 /// @param requests what each type of request does, by id
 /// @param given the data that no request has to write
 /// @param boxes the names on the board, without [#CLIENTS]
-import java.util.Optional;
-import java.util.TreeMap;
-import java.util.stream.Stream;
-
 public record RouteRequest(
         String problem,
         Map<String, String> requests,

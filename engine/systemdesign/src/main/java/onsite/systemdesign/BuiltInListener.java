@@ -9,15 +9,15 @@ import java.util.Set;
 import onsite.interviewer.CandidateMessage;
 import onsite.interviewer.DialogueAct;
 import onsite.interviewer.Evidence;
-/// What the built-in interviewer does about a message before any reply by its wording: it proposes notes, takes a
-/// confirmation or an answer, or moves on.
-///
-/// @param words the candidate's since the interviewer last spoke
 import onsite.interviewer.Move;
 import onsite.interviewer.Observation;
 import onsite.interviewer.Reply;
 import onsite.interviewer.Topic;
 
+/// What the built-in interviewer does about a message before any reply by its wording: it proposes notes, takes a
+/// confirmation or an answer, or moves on.
+///
+/// @param words the candidate's since the interviewer last spoke
 record BuiltInListener(DesignSession now, DesignMessage message, String words) {
     private static final int ANSWER_WORDS_MAX = 25;
 

@@ -8,6 +8,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import onsite.exercise.KebabCaseEnum;
 import onsite.simulation.design.Architecture;
+import onsite.simulation.design.Call;
+import onsite.simulation.design.Component;
+import onsite.simulation.design.ComponentKind;
+import onsite.simulation.design.Deployment;
+
 /// Decides what each box is: a client, a replica, or a part of some kind. Words win over the name, and a kind that the
 /// candidate picked wins over a model's.
 ///
@@ -15,11 +20,6 @@ import onsite.simulation.design.Architecture;
 /// @param clients the boxes that stand for people or their devices
 /// @param entrances the parts that some client points at
 /// @param ownEntrances those that a client with a box of its own points at
-import onsite.simulation.design.Call;
-import onsite.simulation.design.Component;
-import onsite.simulation.design.ComponentKind;
-import onsite.simulation.design.Deployment;
-
 record Cast(
         Architecture design,
         Set<String> clients,

@@ -6,13 +6,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-/// Checks that data arrives: what's read was written there, and what's acknowledged is stored.
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.simulation.design.Architecture;
 import onsite.simulation.design.ComponentKind;
 
+/// Checks that data arrives: what's read was written there, and what's acknowledged is stored.
 final class DataFlow {
     private final DesignInterview interview;
     private final Architecture design;

@@ -6,14 +6,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import onsite.exercise.KebabCaseEnum;
-/// A setting of a part or a step that the drawing leaves open, and that the candidate has settled. The components are
-/// part of the data format.
-///
-/// @param value see [Name]
 import onsite.exercise.text.HumanFormat;
 import onsite.interviewer.Evidence;
 import onsite.simulation.design.ComponentKind;
 
+/// A setting of a part or a step that the drawing leaves open, and that the candidate has settled. The components are
+/// part of the data format.
+///
+/// @param value see [Name]
 public record Decision(Subject subject, String value, Evidence evidence) {
     public static final String CLIENT = "client";
     public static final String REPLICA = "replica";

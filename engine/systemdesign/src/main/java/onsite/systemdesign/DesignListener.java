@@ -8,11 +8,11 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.stream.Stream;
 import onsite.interviewer.Evidence;
-/// Tells a model what to take notes on, and keeps those of its notes whose values the candidate really said.
 import onsite.interviewer.Observation;
 import onsite.rubrics.Quotes;
 import onsite.rubrics.Turn;
 
+/// Tells a model what to take notes on, and keeps those of its notes whose values the candidate really said.
 record DesignListener(DesignSession now) {
     private static final String ESTIMATE = "estimate ";
     private static final String PREDICTION = "prediction ";

@@ -3,7 +3,6 @@ package onsite.systemdesign;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-/// Tells what the candidate wrote on a drawing from what the format fills in.
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -11,6 +10,7 @@ import onsite.rubrics.RouteRequest;
 import onsite.simulation.design.ComponentKind;
 import onsite.systemdesign.DiagramShapeExtractor.Shape;
 
+/// Tells what the candidate wrote on a drawing from what the format fills in.
 record DrawnArrows(List<Shape> shapes, List<ClientArrow> fromClients) {
     static final DrawnArrows NONE = new DrawnArrows(List.of(), List.of());
 

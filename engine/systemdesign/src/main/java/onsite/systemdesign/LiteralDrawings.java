@@ -5,9 +5,9 @@ import java.util.Optional;
 import java.util.Set;
 import onsite.catalog.yaml.ErrorSink;
 import onsite.simulation.design.Architecture;
-/// Reads the drawings of interviews that ended before the interviewer took notes, which keep their grades.
 import onsite.simulation.design.CycleResolver;
 
+/// Reads the drawings of interviews that ended before the interviewer took notes, which keep their grades.
 record LiteralDrawings(DesignInterview interview, ScaleParameters scale) {
     /// @param usesConventions false for interviews from before [DrawingConventions]
     Optional<CandidateDesign> read(String text, boolean usesConventions, ErrorSink mistakes) {

@@ -7,6 +7,8 @@ import java.util.stream.Stream;
 import onsite.simulation.design.Architecture;
 import onsite.simulation.design.Call;
 import onsite.simulation.design.Component;
+import onsite.simulation.design.ComponentKind;
+
 /// Gives a program that serves data from its own memory an in-process cache, which is how the simulator has it.
 ///
 /// The stated steps show such a copy in one of two ways: background work writes to the program itself, or the program
@@ -14,8 +16,6 @@ import onsite.simulation.design.Component;
 /// from a store in batches, apart from the request.
 ///
 /// @param design with the request's own steps wired
-import onsite.simulation.design.ComponentKind;
-
 record LocalCopies(Architecture design, String request, StatedRoutes stated) {
     static final String SUFFIX = "'s memory";
 

@@ -15,14 +15,14 @@ import onsite.rubrics.RouteNotes;
 import onsite.simulation.design.Architecture;
 import onsite.simulation.design.Call;
 import onsite.simulation.design.Component;
-/// Combines a drawing with what the candidate said about it. The [DrawingConventions] guess the routes that nobody has
-/// stated, and each [Decision] settles a setting that the drawing leaves open.
 import onsite.simulation.design.ComponentKind;
 import onsite.simulation.design.CycleResolver;
 import onsite.simulation.design.Deployment;
 import onsite.simulation.design.OfferedLoad;
 import onsite.simulation.design.RetryPolicy;
 
+/// Combines a drawing with what the candidate said about it. The [DrawingConventions] guess the routes that nobody has
+/// stated, and each [Decision] settles a setting that the drawing leaves open.
 final class MeantDesign {
     private static final int RETRIES = 2;
 

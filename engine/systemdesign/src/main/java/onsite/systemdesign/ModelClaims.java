@@ -6,12 +6,12 @@ import java.util.Map;
 import java.util.Optional;
 import onsite.exercise.interview.Grade;
 import onsite.rubrics.Answer;
-/// What earns points only because a model noted it. Nobody corrects a flattering note, so a reader has to find each
-/// claim in the candidate's words.
 import onsite.rubrics.AnswerType;
 import onsite.rubrics.Exchange;
 import onsite.rubrics.Reading;
 
+/// What earns points only because a model noted it. Nobody corrects a flattering note, so a reader has to find each
+/// claim in the candidate's words.
 public record ModelClaims(DesignSession session) {
     private static final String WRITES = "Where your data goes";
     private static final String SETTINGS = "The settings that you described";

@@ -4,10 +4,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-/// The estimates, predictions and descriptions that the interviewer has noted in one interview.
 import java.util.stream.Collectors;
 import onsite.interviewer.Observation;
 
+/// The estimates, predictions and descriptions that the interviewer has noted in one interview.
 public final class Observations {
     /// The estimates that came from a message, whether they count yet or not.
     private final Map<String, Observation.Estimate> estimates = new LinkedHashMap<>();

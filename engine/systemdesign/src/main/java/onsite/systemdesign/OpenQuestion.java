@@ -5,15 +5,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Predicate;
-/// A question about a setting that the drawing and the words leave open, and that changes a result. No answer is
-/// preselected.
-///
-/// @param choices the wordings by their values; empty if the answer is a number
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.interviewer.Evidence;
 import onsite.simulation.design.ComponentKind;
 
+/// A question about a setting that the drawing and the words leave open, and that changes a result. No answer is
+/// preselected.
+///
+/// @param choices the wordings by their values; empty if the answer is a number
 public record OpenQuestion(Decision.Subject subject, String ask, SequencedMap<String, String> choices) {
     public String id() {
         return subject.id();

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-/// Finds the open settings that a simulation's result depends on.
 import onsite.simulation.design.Architecture;
 import onsite.simulation.design.Call;
 import onsite.simulation.design.Component;
@@ -16,6 +15,7 @@ import onsite.simulation.design.Deployment;
 import onsite.simulation.design.OfferedLoad;
 import onsite.simulation.design.RetryPolicy;
 
+/// Finds the open settings that a simulation's result depends on.
 record OpenQuestions(UnderstoodDesign understood, ScaleParameters scale) {
     private static final int PER_FAULT_MAX = 2;
 

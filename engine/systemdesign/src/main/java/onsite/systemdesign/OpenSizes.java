@@ -1,7 +1,6 @@
 package onsite.systemdesign;
 
 import java.util.List;
-/// Sizes the parts whose machines nobody has counted, so that no result rests on a default of one.
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -10,6 +9,7 @@ import onsite.simulation.design.Architecture;
 import onsite.simulation.design.Component;
 import onsite.simulation.design.OfferedLoad;
 
+/// Sizes the parts whose machines nobody has counted, so that no result rests on a default of one.
 final class OpenSizes {
     private OpenSizes() {}
 

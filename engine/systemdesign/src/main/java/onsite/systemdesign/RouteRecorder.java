@@ -2,13 +2,13 @@ package onsite.systemdesign;
 
 import java.util.List;
 import java.util.Optional;
+import onsite.interviewer.Evidence;
+import onsite.rubrics.Quotes;
+
 /// Records what the candidate has said, corrected and confirmed about their design.
 ///
 /// Correcting a misunderstanding takes back the failed run that rested on it. Any other change is a fix, so the failed
 /// run stays.
-import onsite.interviewer.Evidence;
-import onsite.rubrics.Quotes;
-
 record RouteRecorder(DesignSession session, DesignProgress progress) {
     void trace(DesignEvent.Trace trace) {
         StatedRoutes before = progress.stated;

@@ -1,15 +1,15 @@
 package onsite.systemdesign;
 
 import onsite.exercise.KebabCaseEnum;
+import onsite.rubrics.RouteNotes;
+import onsite.rubrics.RouteRequest;
+
 /// One hop of a request. The components are part of the data format.
 ///
 /// @param from a part, or [#CLIENTS]
 /// @param given whether it reads data that the interview takes as given
 /// @param onMiss whether it only follows a miss in a cache
 /// @param beforeReply whether the client waits for it
-import onsite.rubrics.RouteNotes;
-import onsite.rubrics.RouteRequest;
-
 public record RouteStep(
         String from, String to, boolean reads, boolean writes, boolean given, boolean onMiss, boolean beforeReply) {
     public static final String CLIENTS = RouteRequest.CLIENTS;

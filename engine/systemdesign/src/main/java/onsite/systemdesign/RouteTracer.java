@@ -5,14 +5,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import onsite.simulation.design.Architecture;
-/// Lists the steps that one type of request takes through a design, in order.
-///
-/// @param design after [CallsByRequestType#split]
-/// @param stated says what the steps read and write. For the others, that's a guess from the type of request
 import onsite.simulation.design.Call;
 import onsite.simulation.design.Component;
 import onsite.simulation.design.ComponentKind;
 
+/// Lists the steps that one type of request takes through a design, in order.
+///
+/// @param design after [CallsByRequestType#split]
+/// @param stated says what the steps read and write. For the others, that's a guess from the type of request
 record RouteTracer(Architecture design, RequestType type, List<RouteStep> stated) {
     List<RouteStep> steps() {
         String entry = design.requests().stream()

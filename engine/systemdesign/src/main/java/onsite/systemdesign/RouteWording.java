@@ -3,13 +3,13 @@ package onsite.systemdesign;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-/// Says a design's routes back in sentences. It mentions no setting that's still open.
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.simulation.design.Component;
 
+/// Says a design's routes back in sentences. It mentions no setting that's still open.
 public record RouteWording(UnderstoodDesign understood, ScaleParameters scale) {
     /// By the requests that take it, such as `order` and `launch` if theirs is the same.
     public SequencedMap<List<String>, String> routes() {

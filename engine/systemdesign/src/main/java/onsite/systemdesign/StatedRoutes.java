@@ -6,10 +6,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-/// What the candidate has said about their drawing, as a model noted it or as they clicked it together. Immutable.
-///
-/// @param routes by request, or [RouteNotes#BACKGROUND]
-/// @param decisions later ones win
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -17,6 +13,10 @@ import java.util.stream.Stream;
 import onsite.interviewer.Evidence;
 import onsite.rubrics.RouteNotes;
 
+/// What the candidate has said about their drawing, as a model noted it or as they clicked it together. Immutable.
+///
+/// @param routes by request, or [RouteNotes#BACKGROUND]
+/// @param decisions later ones win
 record StatedRoutes(Map<String, Route> routes, List<Decision> decisions) {
     static final StatedRoutes NONE = new StatedRoutes(Map.of(), List.of());
 

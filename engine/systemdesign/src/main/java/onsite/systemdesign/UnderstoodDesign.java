@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import onsite.catalog.yaml.ErrorSink;
-/// A drawing and the words about it, as the interviewer understands them: ready to say back, and to simulate.
 import onsite.simulation.design.Architecture;
 
+/// A drawing and the words about it, as the interviewer understands them: ready to say back, and to simulate.
 public final class UnderstoodDesign {
     private final DesignInterview interview;
     private final MeantDesign meant;

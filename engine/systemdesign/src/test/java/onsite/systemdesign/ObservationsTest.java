@@ -7,12 +7,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import onsite.interviewer.Evidence;
-/// Estimates and predictions count whenever they're said, until a result shows.
 import onsite.interviewer.Observation;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+/// Estimates and predictions count whenever they're said, until a result shows.
 class ObservationsTest {
     private static final String SOUND =
             Board.of("API > DB").sized("API", 4).sized("DB", 3).text();

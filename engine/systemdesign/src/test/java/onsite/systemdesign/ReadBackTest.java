@@ -13,9 +13,9 @@ import onsite.rubrics.Reading;
 import onsite.rubrics.TurnRequest;
 import onsite.simulation.design.ComponentKind;
 import onsite.systemdesign.DesignEvent.Trial;
-/// What the interviewer makes of a drawing and the words about it, with the textbook design for ad clicks.
 import org.junit.jupiter.api.Test;
 
+/// What the interviewer makes of a drawing and the words about it, with the textbook design for ad clicks.
 class ReadBackTest {
     private static final String DEDUP = "Redis dedup";
     private static final String PROCESSOR = "Click Processor";

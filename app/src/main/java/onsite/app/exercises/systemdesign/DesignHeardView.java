@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-/// The view model of “What I heard”: the interviewer's notes, with what it takes to correct them.
 import onsite.app.platform.text.RecordJson;
 import onsite.interviewer.Observation;
 import onsite.systemdesign.Decision;
@@ -18,6 +17,7 @@ import onsite.systemdesign.RouteStep;
 import onsite.systemdesign.RouteWording;
 import onsite.systemdesign.UnderstoodDesign;
 
+/// The view model of “What I heard”: the interviewer's notes, with what it takes to correct them.
 public record DesignHeardView(DesignSession now) {
     public record Note(String id, String name, String words, String quote) {}
 

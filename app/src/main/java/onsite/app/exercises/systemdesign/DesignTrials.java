@@ -20,11 +20,6 @@ import onsite.rubrics.RouteRequest;
 import onsite.systemdesign.DeepDiveQuestion;
 import onsite.systemdesign.DesignEvent;
 import onsite.systemdesign.DesignEvent.Trial;
-/// Moves a design interview on. Before a simulation, a model takes notes on the design, and the interviewer says it
-/// back.
-///
-/// @param waits whether the interviewer then waits for the candidate to agree. A script has nobody to ask, so it goes
-///     on with what was said back
 import onsite.systemdesign.DesignPhase;
 import onsite.systemdesign.DesignSession;
 import onsite.systemdesign.DesignSimulator;
@@ -32,6 +27,11 @@ import onsite.systemdesign.DrawingCheck;
 import onsite.systemdesign.ReadBack;
 import onsite.systemdesign.SimulationOutcome;
 
+/// Moves a design interview on. Before a simulation, a model takes notes on the design, and the interviewer says it
+/// back.
+///
+/// @param waits whether the interviewer then waits for the candidate to agree. A script has nobody to ask, so it goes
+///     on with what was said back
 record DesignTrials(AppContext app, SerialTaskRunner simulations, boolean waits) {
     /// The room's forms send the field `review`.
     static DesignTrials of(AppContext app, SerialTaskRunner simulations, Context context) {

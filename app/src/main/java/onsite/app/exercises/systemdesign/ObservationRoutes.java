@@ -11,7 +11,6 @@ import onsite.app.platform.session.SessionRunner;
 import onsite.app.platform.web.FormParams;
 import onsite.exercise.KebabCaseEnum;
 import onsite.interviewer.Evidence;
-/// Routes with which the candidate confirms and corrects what the interviewer has noted.
 import onsite.rubrics.RouteNotes;
 import onsite.systemdesign.Decision;
 import onsite.systemdesign.DesignEvent;
@@ -20,6 +19,7 @@ import onsite.systemdesign.ReadBack;
 import onsite.systemdesign.RouteStep;
 import onsite.systemdesign.UnderstoodDesign;
 
+/// Routes with which the candidate confirms and corrects what the interviewer has noted.
 final class ObservationRoutes {
     private static final int FIELD_MAX = 200;
     private static final int STEPS_MAX = 60;

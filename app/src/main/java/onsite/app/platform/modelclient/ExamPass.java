@@ -9,10 +9,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import onsite.app.platform.store.StoreException;
-/// Remembers in a file that the model in Setup passed an exam. A pass belongs to the address, the model's name and the
-/// version of the exam. It expires, because a name can hide a new model.
 import onsite.app.platform.terminal.AtomicFile;
 
+/// Remembers in a file that the model in Setup passed an exam. A pass belongs to the address, the model's name and the
+/// version of the exam. It expires, because a name can hide a new model.
 record ExamPass(Path file, int version) {
     static final Duration VALID = Duration.ofDays(30);
 

@@ -11,7 +11,6 @@ import onsite.app.Server;
 import onsite.app.TestContext;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
-/// A design interview in which the candidate only talks, draws and clicks what the interviewer offers.
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -19,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/// A design interview in which the candidate only talks, draws and clicks what the interviewer offers.
 @Tag("slow")
 class LeadingADesignTest {
     private static final String SKETCH = """
