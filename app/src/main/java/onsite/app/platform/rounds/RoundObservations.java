@@ -1,15 +1,15 @@
 package onsite.app.platform.rounds;
 
-import onsite.interviewer.Costs;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import onsite.interviewer.Costs;
+
 /// What the interviewer has noted about one exercise.
 ///
 /// @param all oldest first, without those that the candidate dismissed
 /// @param dismissed as they were noted
-
 public record RoundObservations(List<Entry> all, List<StoredObservation> dismissed) {
     static final RoundObservations NONE = new RoundObservations(List.of(), List.of());
 
