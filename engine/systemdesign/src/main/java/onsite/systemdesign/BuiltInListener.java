@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import onsite.interviewer.CandidateMessage;
 import onsite.interviewer.DialogueAct;
 import onsite.interviewer.Evidence;
@@ -19,7 +20,12 @@ import onsite.interviewer.Topic;
 ///
 /// @param words the candidate's since the interviewer last spoke
 record BuiltInListener(DesignSession now, DesignMessage message, String words) {
-    private static final int ANSWER_WORDS_MAX = 25;
+    private static final int ANSWER_WORDS_MAX = 6;
+
+    /// A number that's given as the answer: before any other words, or as a count of machines.
+    private static final Pattern LEADING_NUMBER = Pattern.compile("^(\\d[\\d,]*)(?:[,.;:]\\s|$)");
+
+    private static final Pattern MACHINES = Pattern.compile("(\\d[\\d,]*) (?:machine|server|node)");
 
     record Outcome(Reply reply, List<Observation> observations) {}
 
@@ -35,7 +41,7 @@ record BuiltInListener(DesignSession now, DesignMessage message, String words) {
             return false;
         }
         boolean isWaiting = now.review().pending().isPresent();
-        return switch (message.act()) {
+        return switch (agrees() ? DialogueAct.YES : message.act()) {
             case MOVE_ON, GIVE_UP -> true;
             case READY -> now.step().compareTo(DesignPhase.DESIGN) < 0;
             case DONE ->
@@ -48,6 +54,19 @@ record BuiltInListener(DesignSession now, DesignMessage message, String words) {
                         : DesignReplies.offersToMoveOn(latestTopic()) || isAfterLastProbe();
             default -> false;
         };
+    }
+
+    /// Whether it's a yes that goes on for a few more words, as in "Yes, go ahead."
+    private boolean agrees() {
+        String[] clauses = words.split("[,.!]\\s", 2);
+        return clauses.length == 2
+                && CandidateMessage.of(clauses[0]).act() == DialogueAct.YES
+                && countWords(clauses[1]) <= ANSWER_WORDS_MAX
+                && !clauses[1].matches("(?is).*(\\b(but|except)\\b|[?\\d]).*");
+    }
+
+    private static int countWords(String text) {
+        return text.strip().split("\\s+", -1).length;
     }
 
     private boolean isAfterLastProbe() {
@@ -78,16 +97,9 @@ record BuiltInListener(DesignSession now, DesignMessage message, String words) {
             return Optional.empty();
         }
         Optional<OpenQuestion> question = now.review().asking();
-        List<Quantity> numbers = SaidNumbers.in(words).values();
-        boolean isNumber = question.filter(it -> it.choices().isEmpty()).isPresent()
-                && !numbers.isEmpty()
-                && words.split("\\s+", -1).length <= ANSWER_WORDS_MAX;
-        if (isNumber && numbers.size() == 1) {
-            var setting = new Observation.Setting(question.orElseThrow().id(), words, Evidence.ENTERED);
-            Optional<Decision> read = now.review().answer(setting.question(), words, setting.evidence());
-            if (read.isPresent()) {
-                return Optional.of(new Outcome(Reply.of(Move.ANSWER, read.get().sentence()), List.of(setting)));
-            }
+        Optional<Outcome> answered = numberFor(question);
+        if (answered.isPresent()) {
+            return answered;
         }
         return estimates()
                 .filter(heard -> !heard.observations().isEmpty())
@@ -95,18 +107,64 @@ record BuiltInListener(DesignSession now, DesignMessage message, String words) {
                         new Outcome(Reply.about(Move.ANSWER, ReadBack.TOPIC, unclear(question)), List.of())));
     }
 
+    /// Takes a number for the open question, or else as a correction of the latest size.
+    private Optional<Outcome> numberFor(Optional<OpenQuestion> open) {
+        Optional<String> id =
+                open.isPresent() ? open.filter(it -> it.choices().isEmpty()).map(OpenQuestion::id) : latestSize();
+        if (id.isEmpty()) {
+            return Optional.empty();
+        }
+        return number().flatMap(number -> now.review()
+                .answer(id.get(), number, Evidence.ENTERED)
+                .map(read -> new Outcome(
+                        Reply.about(Move.ANSWER, ReadBack.TOPIC, read.sentence()),
+                        List.of(new Observation.Setting(id.get(), number, Evidence.ENTERED)))));
+    }
+
+    private Optional<String> latestSize() {
+        return now.understood().stream()
+                .flatMap(design -> design.decisions().reversed().stream())
+                .map(Decision::subject)
+                .filter(subject -> subject.name() == Decision.Name.MACHINES)
+                .map(Decision.Subject::id)
+                .findFirst();
+    }
+
+    /// A number in the middle of a sentence is usually about something else.
+    private Optional<String> number() {
+        if (countWords(words) <= ANSWER_WORDS_MAX
+                && SaidNumbers.in(words).values().size() == 1) {
+            return Optional.of(words);
+        }
+        try {
+            String digits = SpokenMath.inDigits(words).strip();
+            return MACHINES.matcher(digits)
+                    .results()
+                    .map(found -> found.group(1))
+                    .reduce((_, last) -> last)
+                    .or(() -> LEADING_NUMBER
+                            .matcher(digits)
+                            .results()
+                            .map(found -> found.group(1))
+                            .findFirst());
+        } catch (IllegalArgumentException _) {
+            return Optional.empty();
+        }
+    }
+
     private String unclear(Optional<OpenQuestion> question) {
         if (question.isEmpty()) {
             return message.act() == DialogueAct.ACKNOWLEDGE
                     ? "Shall I run it?"
-                    : "If I got a step wrong, click “Correct it” beside that request, and walk me through it. Otherwise, shall I run it?";
+                    : "I can't change a route from words. If I got a step wrong, click “Correct it” below that request. Otherwise, shall I run it?";
         }
         if (message.act() != DialogueAct.STATEMENT) {
-            return (message.act() == DialogueAct.NO ? "Click “Correct it” beside the request that I got wrong. " : "")
+            return (message.act() == DialogueAct.NO ? "Click “Correct it” below the request that I got wrong. " : "")
                     + question.get().ask();
         }
         return question.get().choices().isEmpty()
-                ? "I need one number for that. What's it going to be?"
+                ? "I can't change a route from words, so use “Correct it” for that. "
+                        + question.get().ask()
                 : "I don't want to misread that, so pick your answer below the board.";
     }
 

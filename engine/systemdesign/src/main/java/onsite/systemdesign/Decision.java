@@ -188,7 +188,8 @@ public record Decision(Subject subject, String value, Evidence evidence) {
                                 : "Calls from %s to %s have no idempotency key.")
                         .formatted(caller, part);
             case BATCHED ->
-                (isTrue() ? "%s calls %s in batches." : "%s calls %s once for each request.").formatted(caller, part);
+                (isTrue() ? "%s only goes to %s in batches, or now and then." : "%s calls %s once for each request.")
+                        .formatted(caller, part);
             case PERIOD -> "%s goes to %s every %s.".formatted(caller, part, MetricFormat.time(number()));
             case PERCENT -> "%s only calls %s for %s%% of requests.".formatted(caller, part, Quantity.of(number()));
         };

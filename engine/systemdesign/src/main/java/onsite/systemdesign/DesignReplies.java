@@ -121,6 +121,13 @@ record DesignReplies(DesignSession now, Duration left, Optional<DrawingCheck> ch
         Reply instruction = now.step() == DesignPhase.DESIGN && !now.hasDrawn()
                 ? instruct(Move.ANSWER, "draw", "Put that on the board, and tell me when you want me to try it.")
                 : onward(Move.ANSWER);
+        Reply limit = instruct(
+                Move.ANSWER,
+                "routes",
+                "I take the routes from your arrows, and you can correct them under “What I heard.”");
+        if (now.step() == DesignPhase.DESIGN && now.hasDrawn() && !transcript().has(limit.topic())) {
+            return limit.after("Okay.");
+        }
         boolean isDue = message.isLong() && !transcript().has(instruction.topic());
         return isDue
                 ? instruction.after("Okay.")

@@ -58,13 +58,19 @@ record EstimateListener(DesignSession now) {
         boolean isExpected = now.step() == DesignPhase.ESTIMATE
                 || now.transcript().all().latest().topic() instanceof Topic.Estimate;
         // Elsewhere, most numbers are about something else.
-        return isExpected ? heard : heard.filter(this::isNewCalculation);
+        return isExpected ? heard : heard.filter(this::isNewEstimate);
     }
 
-    private boolean isNewCalculation(Heard heard) {
+    private boolean isNewEstimate(Heard heard) {
         return heard.estimates().stream()
-                .anyMatch(each -> NumberMention.in(each.calculation()).size() > 1
-                        && now.heardEstimates().getOrDefault(each.id(), "").isBlank());
+                .filter(each -> now.heardEstimates().getOrDefault(each.id(), "").isBlank())
+                .anyMatch(each -> NumberMention.in(each.calculation()).size() > 1 || isNamed(each));
+    }
+
+    private boolean isNamed(Observation.Estimate heard) {
+        return now.missingEstimates().stream()
+                .anyMatch(each -> each.id().equals(heard.id())
+                        && each.timesNamedIn(heard.evidence().quote()) > 0);
     }
 
     private static Observation.Estimate proposed(String id, String calculation) {

@@ -42,7 +42,7 @@ class DesignRepliesTest {
     void aCheckOfAnOverloadedDrawingNamesThePart() {
         Candidate candidate =
                 new Candidate("url-shortener").conversing().prepares().draws(SMALL);
-        assertThat(candidate.talks("I'd put the links in one table.")).isEqualTo("Okay.");
+        assertThat(candidate.talks("I'd put the links in one table.")).startsWith("Okay.");
         assertThat(candidate.talks("Do you see anything wrong?")).contains("is the bottleneck. What would you change?");
     }
 

@@ -152,4 +152,46 @@ class ObservationsTest {
         assertThat(DesignAnswers.of(candidate.now()).getFirst().words())
                 .contains("Each link carries a signed impression ID.");
     }
+
+    private static Candidate askedForASize() {
+        Candidate candidate = new Candidate("booking-system")
+                .conversing()
+                .draws(Board.of("API > Postgres").text());
+        return candidate.does(candidate.now().review().begin(DesignEvent.Trial.PEAK));
+    }
+
+    private static List<String> sizes(Candidate candidate) {
+        return candidate.now().understood().orElseThrow().decisions().stream()
+                .map(Decision::value)
+                .toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            Let's say 4.                                                | 4
+            Two, one plus a standby.                                    | 2
+            I'd never run one machine for that, so make it 3 machines.  | 3
+            One correction: price changes don't go to the payment queue. |
+            """)
+    void onlyANumberThatIsGivenAsTheAnswerBecomesASize(String said, String size) {
+        Candidate candidate = askedForASize();
+        candidate.talks(said);
+        assertThat(sizes(candidate)).isEqualTo(size == null ? List.of() : List.of(size));
+    }
+
+    @Test
+    void aSizeCanBeSaidAgainAndALongerYesGoesOn() {
+        Candidate candidate = askedForASize();
+        candidate.talks("1");
+        candidate.talks("Three, a primary and two read replicas, so we survive losing the cache.");
+        assertThat(sizes(candidate)).containsExactly("3");
+        assertThat(candidate.talks("Yes, go ahead and run it.")).isEqualTo("Okay.");
+        assertThat(candidate.talks("Yes, but the arrow is wrong.")).contains("Correct it");
+    }
+
+    @Test
+    void aMissingEstimateIsHeardByItsNameAtAnyStage() {
+        assertThat(askedForASize().talks("Bookings at peak is 21 a second, like I said."))
+                .startsWith("I have 21/s for “Bookings at peak.”");
+    }
 }

@@ -80,7 +80,7 @@ final class BarriersTest {
     void applications(Look look, Stage stage) {
         try (Visit visit = stage.visit(look)) {
             Page page = visit.open("/applications").page();
-            page.getByLabel("Company").fill("Harbor Lights");
+            page.locator("#company").fill("Harbor Lights");
             page.keyboard().press("Enter");
             assertThat(page.locator("#changed")).containsText("Harbor Lights: Applied");
             visit.seeNoBarrier("the board");

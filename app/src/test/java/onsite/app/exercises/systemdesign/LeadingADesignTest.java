@@ -75,7 +75,7 @@ class LeadingADesignTest {
 
     @Test
     void theBoardIsThereFromTheStartAndWordsMoveTheInterviewOn() throws Exception {
-        assertThat(Jsoup.parse(api.get(room).body()).select("#whiteboard, #heard"))
+        assertThat(Jsoup.parse(api.get(room).body()).select("#whiteboard, #design-heard"))
                 .hasSize(2);
         assertThat(step(say("Let's move on."))).isEqualTo("estimate");
         assertThat(step(say("Let's move on."))).isEqualTo("design");
