@@ -85,7 +85,11 @@ public record CandidateDesign(
     /// A copy that also misses these requirements.
     CandidateDesign missing(List<RequestPathRequirement> more) {
         return new CandidateDesign(
-                architecture, Stream.concat(unmet.stream(), more.stream()).toList(), readings, bypassed, elastic);
+                architecture,
+                Stream.concat(unmet.stream(), more.stream()).distinct().toList(),
+                readings,
+                bypassed,
+                elastic);
     }
 
     CandidateDesign withElastic(Set<String> parts) {

@@ -173,6 +173,7 @@ final class DataFlow {
                             "What's written never gets to where it's read.",
                             "Nothing carries the data of “%s” requests to a store that “%s” requests read."
                                     .formatted(source, type.id()))));
+            needsWithoutWrite(type).forEach(problems::add);
             if (type.mustBeStored() && firstStored(type).isEmpty()) {
                 problems.add(unstored(type));
             } else if (type.writes() && route(type.id()).stream().noneMatch(this::isSharedWrite)) {
@@ -183,6 +184,18 @@ final class DataFlow {
             }
         }
         return problems;
+    }
+
+    /// A request that has to wait for a database doesn't do so by reading from it.
+    private Stream<RequestPathRequirement> needsWithoutWrite(RequestType type) {
+        boolean writesToDisk = route(type.id()).stream()
+                .anyMatch(step ->
+                        step.beforeReply() && step.writes() && kind(step.to()).isDurable());
+        if (!type.writes() || writesToDisk) {
+            return Stream.empty();
+        }
+        return type.needs().stream()
+                .filter(need -> need.isVital() && need.timing() == RequestPathRequirement.Timing.WAITS);
     }
 
     static RequestPathRequirement unstored(RequestType type) {

@@ -109,7 +109,7 @@ final class MeantDesign {
     private List<RouteStep> guessedRoute(String request) {
         return interview.requests().stream()
                 .filter(type -> type.id().equals(request))
-                .flatMap(type -> new RouteTracer(guessed, type, List.of()).steps().stream())
+                .flatMap(type -> new RouteTracer(guessed, type, List.of(), cast.replicas()).steps().stream())
                 .toList();
     }
 
@@ -285,7 +285,7 @@ final class MeantDesign {
     }
 
     private boolean isAwaited(String part, Architecture design, RequestType type) {
-        return new RouteTracer(design, type, List.of())
+        return new RouteTracer(design, type, List.of(), cast.replicas())
                 .steps().stream().anyMatch(step -> step.to().equals(part) && step.beforeReply());
     }
 

@@ -13,7 +13,7 @@ import onsite.simulation.design.ComponentKind;
 ///
 /// @param design after [CallsByRequestType#split]
 /// @param stated says what the steps read and write. For the others, that's a guess from the type of request
-record RouteTracer(Architecture design, RequestType type, List<RouteStep> stated) {
+record RouteTracer(Architecture design, RequestType type, List<RouteStep> stated, Set<String> replicas) {
     List<RouteStep> steps() {
         String entry = design.requests().stream()
                 .filter(each -> each.name().equals(type.id()))
@@ -65,6 +65,10 @@ record RouteTracer(Architecture design, RequestType type, List<RouteStep> stated
                     said.stream().filter(RouteStep::reads).anyMatch(RouteStep::given),
                     onMiss,
                     beforeReply);
+        }
+        // Only its source writes to a replica.
+        if (replicas.contains(call.to()) && beforeReply) {
+            return new RouteStep(from, call.to(), true, false, false, onMiss, beforeReply);
         }
         boolean looksUp = onMiss ? !call.write() : !call.write() && readsThrough(call.to());
         boolean writes =

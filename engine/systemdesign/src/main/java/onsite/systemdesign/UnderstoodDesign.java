@@ -27,7 +27,14 @@ public final class UnderstoodDesign {
         this.meant = meant;
         asMeant = reading.design();
         for (RequestType type : interview.requests()) {
-            routes.put(type.id(), new RouteTracer(sized.architecture(), type, meant.statedSteps(type.id())).steps());
+            routes.put(
+                    type.id(),
+                    new RouteTracer(
+                                    sized.architecture(),
+                                    type,
+                                    meant.statedSteps(type.id()),
+                                    meant.cast().replicas())
+                            .steps());
         }
         flow = new DataFlow(interview, sized.architecture(), meant, routes);
         design = sized.missing(flow.problems());

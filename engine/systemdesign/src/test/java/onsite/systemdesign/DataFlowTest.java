@@ -181,4 +181,17 @@ class DataFlowTest {
                              'onFailure': {'value': 'fallback WS gateway', 'quote': 'tell every gateway'}}]}}""");
         assertThat(problem(candidate)).isEmpty();
     }
+
+    @Test
+    void checkingAReplicaDoesNotReserveABooking() {
+        Candidate candidate = new Candidate("booking-system")
+                .conversing()
+                .draws(Board.of(
+                                "API > Read replicas",
+                                "API > Stripe",
+                                "API > Write queue > Workers > Postgres > Read replicas")
+                        .text());
+        assertThat(candidate.now().drawn((_, _) -> {}).orElseThrow().broken().map(RequestPathRequirement::says))
+                .contains("A booking waits until the database has reserved its nights");
+    }
 }
