@@ -50,7 +50,7 @@ enum SessionScript {
             "design:url-shortener",
             JournalEntryKind.DESIGN_INTERVIEW,
             Map.of("level", "junior"),
-            "Size the system",
+            "Done designing",
             "/guess") {
         @Override
         public void work(Candidate candidate, String room) throws Exception {

@@ -81,15 +81,19 @@ record DesignTrials(AppContext app, SerialTaskRunner simulations, boolean waits)
         if (waits && !agrees && review.isDue(trial)) {
             return session.append(review.begin(trial));
         }
-        if (!session.state().isOver()) {
-            session = session.appendAll(confirmation(session.state(), agrees));
-            new DesignDrafts(session).followEstimates();
-        }
+        List<DesignEvent> confirmation = session.state().isOver() ? List.of() : confirmation(session.state(), agrees);
         return switch (trial) {
-            case PEAK -> runPeak(session);
-            case FAULT -> runFault(session);
-            case FINAL -> end(session);
+            case PEAK -> runPeak(confirmed(session, confirmation));
+            case FAULT -> runFault(confirmed(session, confirmation));
+            case FINAL -> end(session, confirmation);
         };
+    }
+
+    private static Session<DesignEvent, DesignSession> confirmed(
+            Session<DesignEvent, DesignSession> session, List<DesignEvent> confirmation) {
+        Session<DesignEvent, DesignSession> after = session.appendAll(confirmation);
+        new DesignDrafts(after).followEstimates();
+        return after;
     }
 
     private static List<DesignEvent> confirmation(DesignSession now, boolean wasAsked) {
@@ -176,11 +180,14 @@ record DesignTrials(AppContext app, SerialTaskRunner simulations, boolean waits)
                 : session;
     }
 
-    /// Simulates the final design, which takes seconds, and ends the interview.
-    private Session<DesignEvent, DesignSession> end(Session<DesignEvent, DesignSession> session) {
-        var measure = new DesignEvent.Measure(simulations.inTurn(session.state()::measure));
+    /// Simulates the final design, which takes seconds, and ends the interview. Stores all of that, or nothing.
+    private Session<DesignEvent, DesignSession> end(
+            Session<DesignEvent, DesignSession> session, List<DesignEvent> confirmation) {
+        List<DesignEvent> events = new ArrayList<>(confirmation);
+        events.add(new DesignEvent.Measure(simulations.inTurn(session.after(confirmation)::measure)));
         Session<DesignEvent, DesignSession> latest = withNewTalk(session);
-        int points = latest.after(List.of(measure)).result().points();
-        return latest.appendAll(List.of(measure, new DesignEvent.End(String.valueOf(points))));
+        events.add(
+                new DesignEvent.End(String.valueOf(latest.after(events).result().points())));
+        return latest.appendAll(events);
     }
 }
