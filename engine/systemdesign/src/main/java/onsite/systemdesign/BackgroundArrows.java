@@ -76,13 +76,13 @@ record BackgroundArrows(InterpretedDrawing drawing) {
         }
     }
 
-    /// Nobody waits for workers that were only sketched, unless a requirement needs their answer.
+    /// Nobody waits for workers, unless the arrow says so, or a requirement needs their answer.
     private void handOver(Component part) {
         DrawnArrows written = drawing.written();
         drawing.changeIfHarmless(part.withCalls(call -> {
-            boolean isSketched = written.shape(call.to()).isPresent() && !written.hasSize(call.to());
+            boolean isDrawn = written.shape(call.to()).isPresent();
             boolean isOpen = !written.sets(Decision.Name.BEFORE_REPLY, part.name(), call.to());
-            return drawing.callee(call).is(ComponentKind.WORKER) && isSketched && isOpen ? call.withoutWaiting() : call;
+            return drawing.callee(call).is(ComponentKind.WORKER) && isDrawn && isOpen ? call.withoutWaiting() : call;
         }));
     }
 

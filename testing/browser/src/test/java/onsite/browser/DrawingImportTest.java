@@ -52,7 +52,7 @@ final class DrawingImportTest {
 
     @Test
     void whatCannotBeReadIsNamed(Stage stage) {
-        try (Visit visit = stage.visit()) {
+        try (Visit visit = stage.visit().expectRefusals()) {
             Whiteboard board = open(visit);
             Locator notice = visit.page().locator("#board-notice");
             paste(board, "sequenceDiagram\nA->>B: hi");

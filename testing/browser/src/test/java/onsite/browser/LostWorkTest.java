@@ -234,7 +234,14 @@ final class LostWorkTest {
             String address = "/notes/problem/next-warmer";
             Page page = visit.open(address).page();
             List<Route> held = new ArrayList<>();
-            page.route("**" + address, held::add, new Page.RouteOptions().setTimes(1));
+            // The page also fetches this address by itself.
+            page.route("**" + address, route -> {
+                if (held.isEmpty() && route.request().method().equals("POST")) {
+                    held.add(route);
+                } else {
+                    route.resume();
+                }
+            });
             page.getByText("Add a note").click();
             page.locator("#note-text").fill("first part");
             visit.button("Save note").click();

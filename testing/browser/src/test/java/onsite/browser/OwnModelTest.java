@@ -49,6 +49,8 @@ final class OwnModelTest {
 
             visit.open("/design/url-shortener");
             page.locator("main form button.primary").first().click();
+            assertThat(page.locator("#say")).isVisible();
+            page.waitForLoadState();
             page.locator("#say").fill("We could go with Postgres.");
             page.locator("#say").press("Enter");
             assertThat(page.getByText("tiny is thinking")).isVisible();
