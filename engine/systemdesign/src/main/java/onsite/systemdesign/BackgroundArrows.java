@@ -76,8 +76,11 @@ record BackgroundArrows(InterpretedDrawing drawing) {
         }
     }
 
-    /// Nobody waits for workers, unless the arrow says so, or a requirement needs their answer.
+    /// No request waits for workers, unless the arrow says so, or a requirement needs their answer.
     private void handOver(Component part) {
+        if (part.is(ComponentKind.WORKER)) {
+            return;
+        }
         DrawnArrows written = drawing.written();
         drawing.changeIfHarmless(part.withCalls(call -> {
             boolean isDrawn = written.shape(call.to()).isPresent();

@@ -163,7 +163,7 @@ final class SystemDesignTest {
             page.locator("#board").scrollIntoViewIfNeeded();
             board.dragArrow(board.part("web"), Whiteboard.center(board.part("counts")));
             assertThat(page.locator("#editing h2")).hasText("Web calls Counts");
-            page.getByLabel("Answer").selectOption("optional");
+            page.locator("#editing").getByLabel("Answer").selectOption("optional");
             page.getByLabel("Retries").selectOption("1");
             page.getByLabel("Idempotency key").selectOption("true");
             assertThat(page.locator("#board")).containsText("1 retry, key, optional");
