@@ -32,7 +32,10 @@ final class DrawingDescription {
             }
         }
         design.decisions().stream().filter(each -> !each.isByModel()).forEach(each -> lines.add(each.sentence()));
-        lines.add(new DrawingAnnotations(drawing).all());
+        var annotations = new DrawingAnnotations(drawing);
+        Stream.of(annotations.unsimulated(), annotations.all())
+                .filter(text -> !text.isEmpty())
+                .forEach(lines::add);
         return String.join("\n", lines).strip();
     }
 

@@ -96,7 +96,7 @@ public record DesignDebrief(
                 : Optional.empty();
         return new DesignDebrief(
                 session.address(),
-                hides ? withoutAnswers(shared, over, dive.isPresent()) : shared,
+                hides ? withoutAnswers(shared, over, isAboutFault(session.score())) : shared,
                 onward,
                 fix,
                 onward.isEmpty() && fix.isEmpty() ? user.next().now() : Optional.empty(),
@@ -120,6 +120,15 @@ public record DesignDebrief(
         }
         return Optional.of(
                 new ReadingView(round.subject(), user.journal().readings().find(round.subject())));
+    }
+
+    /// Goes by the stored score, because today's content may rank the flaws differently.
+    private static boolean isAboutFault(SessionScore score) {
+        return score.weakest()
+                .filter(moment -> score.rows().stream()
+                        .anyMatch(row -> row.name().equals(Topic.FAULTS.label())
+                                && row.measured().contains(moment.measured())))
+                .isPresent();
     }
 
     /// @param advisesFix whether the advice for the weakest moment is a deep dive's answer

@@ -492,7 +492,7 @@ class DesignPagesTest {
                 .doesNotContain("<b>POST</b> /links<");
         post(room + "/go", Map.of("step", "deep-dive"));
         post(room + "/edit", Map.of("what", "move", "pin", "yes", "at", "web", "x", "4321", "y", "7"));
-        assertThat(api.get(room).body()).contains("Predict it first.", "translate(4321 7)");
+        assertThat(api.get(room).body()).contains("Tell the interviewer what you expect", "translate(4321 7)");
         post(room + "/run", Map.of("errors", "0", "latency", "25"));
         post(room + "/say", Map.of("text", "The other machine takes over.", "as", "explain"));
         post(room + "/end", Map.of());
