@@ -23,10 +23,16 @@ export function guardEnding(texts) {
   saveBeforeLeaving(texts, byId("ending-unsaved"));
 }
 
+// Ending the round changes it, too, and a reload would cancel the way to its debrief.
+const LEAVING_MILLIS = 10_000;
+let leftAt = -Infinity;
+addEventListener("beforeunload", () => (leftAt = performance.now()));
+
 /** Takes what the interviewer changed; forms that are being filled stay as they are. */
 export async function look(parts = ["talk-log"]) {
   try {
     const html = await fetchPage(location.pathname);
+    if (performance.now() - leftAt < LEAVING_MILLIS) return;
     const page = parsePage(html);
     const there = page.getElementById("session");
     if (!there || there.dataset.paused !== byId("session").dataset.paused) location.reload();
