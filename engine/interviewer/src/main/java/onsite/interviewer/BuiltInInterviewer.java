@@ -28,6 +28,9 @@ final class BuiltInInterviewer {
 
     /// Whether a message describes a plan, by its wording or because the interviewer has just asked for one.
     static boolean isPlan(CandidateMessage message, Transcript transcript) {
+        if (message.isOnlyAboutCosts() && !message.describesPlan()) {
+            return false;
+        }
         Move pending = transcript.pending().move();
         boolean asked = pending == Move.ASK_APPROACH || pending == Move.REVIEW;
         boolean concludes = message.act() == DialogueAct.READY
@@ -300,7 +303,10 @@ final class BuiltInInterviewer {
         if (now.progress().solved()) {
             return transcript.has(Move.CLOSE) ? Reply.SILENCE : work.next();
         }
-        if (now.isPlanning() && (isPlan(message, transcript) || message.text().isBlank())) {
+        if (now.isPlanning()
+                && (isPlan(message, transcript)
+                        || message.isOnlyAboutCosts()
+                        || message.text().isBlank())) {
             return plan.next();
         }
         if (now.pending() == Move.ASK_ASSUMPTION
@@ -309,7 +315,13 @@ final class BuiltInInterviewer {
             return Reply.of(Move.ACKNOWLEDGE, "Okay. Check that against the statement as you go.");
         }
         if (!message.claim().time().isEmpty()) {
-            return plan.doubt().orElse(Reply.of(Move.ANSWER, "Okay."));
+            return plan.doubt().orElseGet(plan::repeatTime);
+        }
+        if (!message.claim().space().isEmpty()
+                && !now.progress().stated().space().isEmpty()) {
+            return Reply.of(
+                    Move.ANSWER,
+                    "Okay. I have " + now.progress().stated().onlySpace().sentence());
         }
         // Until they write, a whole sentence is meant for the interviewer. After that, it's a running commentary.
         boolean expectsReply = !now.progress().started()

@@ -16,6 +16,7 @@ public record CandidateMessage(String text, DialogueAct act, boolean describesPl
     /// Whoever talks on for longer after a question doesn't wait for its answer.
     private static final int WORDS_AFTER_QUESTION_MAX = 25;
 
+    private static final int PLAN_WORDS_MIN = 3;
     private static final int FILLER_WORDS_MAX = 5;
     private static final int SENTENCE_WORDS_MIN = 8;
     private static final int TERSE_WORDS_MAX = 10;
@@ -125,6 +126,12 @@ public record CandidateMessage(String text, DialogueAct act, boolean describesPl
     /// Whether it speaks of the cost of the whole solution.
     public boolean sumsUp() {
         return has("summary");
+    }
+
+    /// Whether it gives a complexity, and too little else to describe a solution.
+    boolean isOnlyAboutCosts() {
+        return !claim.isEmpty()
+                && Wordings.stems(ComplexityClaim.withoutBounds(text)).size() < PLAN_WORDS_MIN;
     }
 
     /// Whether it's a whole explanation, after which a listener would react.

@@ -135,6 +135,12 @@ public record ComplexityClaim(String time, String space, String perOperation) {
         return bounds;
     }
 
+    /// The words of a text that neither give a bound nor say what it's about.
+    static String withoutBounds(String message) {
+        String rest = MENTION.matcher(lowerCase(message.replace("`", ""))).replaceAll("");
+        return LABEL_BEFORE.matcher(rest).replaceAll("").replace("complexity", "");
+    }
+
     /// Only ASCII, so that every character keeps its index.
     private static String lowerCase(String text) {
         return UPPERCASE.matcher(text).replaceAll(letter -> letter.group().toLowerCase(Locale.ROOT));

@@ -68,6 +68,23 @@ record PlanDiscussion(Situation now, CandidateMessage message) {
                         : Reply.of(Move.ASK_COMPLEXITY, "What's the time complexity of that?" + goal.aboutN()));
     }
 
+    /// A bound in passing may be about one loop, or correct the whole. Rules can't tell, so they say what stands.
+    Reply repeatTime() {
+        String words = now.progress()
+                .time()
+                .filter(_ -> now.brief().complexity().isPresent())
+                .map(time -> "Okay. For the whole solution, I have %s time.".formatted(time.quoted())
+                        + (isNoted(time) ? "" : " If that has changed, correct it under “What I heard.”"))
+                .orElse("Okay.");
+        return Reply.of(Move.ANSWER, words);
+    }
+
+    private boolean isNoted(StatedCost time) {
+        return Costs.of(message.claim(), now.brief().complexity().orElseThrow())
+                .statedTime()
+                .equals(Optional.of(time));
+    }
+
     /// Questions a time that isn't the expected one, once.
     Optional<Reply> doubt() {
         if (now.brief().complexity().isEmpty() || now.progress().time().isEmpty()) {

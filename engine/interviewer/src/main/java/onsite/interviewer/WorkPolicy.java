@@ -228,6 +228,7 @@ public final class WorkPolicy implements InterviewPolicy {
                 && heard.source() != Evidence.Source.CONFIRMED
                 && message().explains()
                 && message().isSentence()
+                && !message().isOnlyAboutCosts()
                 && !message().isTentative()
                 && reply.facts().isEmpty()
                 && heard.dryRun(before).isEmpty();

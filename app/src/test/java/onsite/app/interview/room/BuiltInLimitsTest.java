@@ -137,4 +137,20 @@ class BuiltInLimitsTest {
         assertThat(round.say("Thanks! Before we wrap up, what's your team like?"))
                 .contains("practice interviewer");
     }
+
+    @Test
+    void aComplexityIsNoApproachAndACorrectionIsAnswered() throws Exception {
+        RoundClient round = RoundClient.begin(server, "/interview/longest-unique-substring", Map.of());
+
+        assertThat(round.say("It will be O(n) time and O(n) space overall.")).contains("plan");
+        assertThat(round.heard()).noneMatch(note -> note.startsWith("Approach"));
+
+        round.say("I'd keep a left and a right pointer, and a dict of where I last saw each char. Can I code it?");
+        round.say("Let's move on.");
+        round.type(WINDOW_BUG);
+        assertThat(round.say("Actually, it's O(n log n), I was wrong earlier."))
+                .contains("I have O(n) time", "correct it under");
+        assertThat(round.say("Sorry, I meant O(1) space.")).contains("I have O(1) space");
+        assertThat(round.heard()).contains("Space: O(1)");
+    }
 }
