@@ -26,6 +26,8 @@ public record Decision(Subject subject, String value, Evidence evidence) {
         KIND("", ""),
         /// A whole number.
         MACHINES("", "machines"),
+        /// The multiple of its peak load that a managed service can take.
+        HEADROOM("", "headroom"),
         /// The database that a replica copies.
         SOURCE("", ""),
         /// `true` or `false`, like [#RETRIES], [#KEY] and [#BATCHED].
@@ -106,6 +108,7 @@ public record Decision(Subject subject, String value, Evidence evidence) {
                                         .filter(kind -> kind != ComponentKind.POOL)
                                         .isPresent());
             case MACHINES -> number(value, 1, 100_000).map(it -> String.valueOf(Math.round(it)));
+            case HEADROOM -> number(value, 1, 10_000).map(String::valueOf);
             case TIMEOUT -> number(value, 0.1, 3_600_000).map(String::valueOf);
             case PERIOD ->
                 SaidNumbers.in(value).values().stream().findFirst().map(it -> String.valueOf(it.inBaseUnits()));
@@ -134,11 +137,15 @@ public record Decision(Subject subject, String value, Evidence evidence) {
                 .filter(it -> it >= least && it <= most);
     }
 
-    /// A count of machines decides so much that it has to be a number that was said.
+    /// A size decides so much that it has to be a number that was said.
     private boolean isInItsQuote() {
-        return subject.name() != Name.MACHINES
+        return !isSize()
                 || evidence.quote().isEmpty()
                 || SaidNumbers.in(evidence.quote()).has(Quantity.of(number()));
+    }
+
+    boolean isSize() {
+        return subject.name() == Name.MACHINES || subject.name() == Name.HEADROOM;
     }
 
     boolean isTrue() {
@@ -155,7 +162,7 @@ public record Decision(Subject subject, String value, Evidence evidence) {
 
     /// Whether only a model says that the candidate's words mean this.
     boolean isByModel() {
-        return !evidence.quote().isEmpty() && subject.name() != Name.MACHINES;
+        return !evidence.quote().isEmpty() && !isSize();
     }
 
     public String sentence() {
@@ -164,6 +171,7 @@ public record Decision(Subject subject, String value, Evidence evidence) {
         return switch (subject.name()) {
             case KIND -> "%s counts as: %s.".formatted(part, value);
             case MACHINES -> "%s runs on %s.".formatted(part, HumanFormat.count((int) number(), "machine"));
+            case HEADROOM -> "%s can take %s times its peak load.".formatted(part, Quantity.of(number()));
             case SOURCE -> "%s is a copy of %s.".formatted(part, MetricFormat.label(value));
             case BEFORE_REPLY ->
                 (isTrue()

@@ -166,8 +166,10 @@ public sealed interface DesignEvent {
     /// Moves to the next deep dive.
     record Next() implements DesignEvent {}
 
-    /// The result of [DesignSession#measure].
-    record Measure(Map<String, SimulationOutcome> outcomes) implements DesignEvent {}
+    /// The simulations of the final design. See [FinalMeasurement].
+    ///
+    /// @param needless the ids of the noted settings that the points don't depend on
+    record Measure(List<String> needless, Map<String, SimulationOutcome> outcomes) implements DesignEvent {}
 
     /// @param points for lists; empty if the interview ended without a measurement
     record End(String points) implements DesignEvent {}

@@ -165,18 +165,10 @@ final class DesignEventReplayer {
             }
             case DesignEvent.Run run -> recordRun(run);
             case DesignEvent.Next _ -> next();
-            case DesignEvent.Measure measure -> measure.outcomes().forEach(this::recordMeasurement);
+            case DesignEvent.Measure measure -> progress.measure = measure;
             case DesignEvent.End ended -> progress.end = Optional.of(ended);
             case DesignEvent.Rehearse _ -> progress.isRehearsal = true;
             case DesignEvent.Guess guessed -> progress.guess = Optional.of(guessed.guess());
-        }
-    }
-
-    private void recordMeasurement(String key, SimulationOutcome outcome) {
-        if (key.startsWith(DesignSession.UNNOTED)) {
-            progress.measuredUnnoted.put(key.substring(DesignSession.UNNOTED.length()), outcome);
-        } else {
-            progress.measured.put(key, outcome);
         }
     }
 

@@ -20,12 +20,8 @@ final class DesignProgress {
     final Map<String, String> estimates = new LinkedHashMap<>();
     final Map<String, String> written = new HashMap<>();
     final DeepDiveRunHistory runs = new DeepDiveRunHistory();
-    final Map<String, SimulationOutcome> measured = new HashMap<>();
 
     final Observations observations = new Observations();
-
-    /// The measurements without the settings that only a model has noted; empty if there are no such settings.
-    final Map<String, SimulationOutcome> measuredUnnoted = new HashMap<>();
 
     /// The ids of the open questions that the candidate has passed over.
     final Set<String> skipped = new HashSet<>();
@@ -36,6 +32,7 @@ final class DesignProgress {
     /// The requirements that only a model's notes meet, once a reader has rejected those.
     List<RequestPathRequirement> unbacked = List.of();
 
+    DesignEvent.Measure measure = new DesignEvent.Measure(List.of(), Map.of());
     StatedRoutes stated = StatedRoutes.NONE;
     Optional<Traced> traced = Optional.empty();
     Optional<DesignEvent.Trial> pendingTrial = Optional.empty();

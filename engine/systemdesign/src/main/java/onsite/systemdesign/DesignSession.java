@@ -31,9 +31,6 @@ import onsite.systemdesign.compat.DesignRuleVersion;
 public final class DesignSession implements SessionState {
     private static final int MINUTES_MAX = 600;
 
-    /// Marks the keys in [#measure] that belong to [#withoutNotedSettings].
-    static final String UNNOTED = "unnoted ";
-
     private final DesignInterview interview;
     private final DesignEvent.Begin first;
     private final Instant began;
@@ -292,12 +289,14 @@ public final class DesignSession implements SessionState {
 
     /// The same interview, as if a model had noted no setting that helps the design.
     DesignSession withoutNotedSettings() {
+        return without(new ModelClaims(this).settings(), FinalMeasurement.unnotedOutcomes(progress.measure));
+    }
+
+    /// The same interview without these settings, and with these final outcomes.
+    DesignSession without(List<Decision> settings, Map<String, SimulationOutcome> outcomes) {
         var plain = new DesignSession(interview, events, saved);
-        plain.progress.stated = progress.stated.without(new ModelClaims(this).settings()::contains);
-        if (!progress.measuredUnnoted.isEmpty()) {
-            plain.progress.measured.clear();
-            plain.progress.measured.putAll(progress.measuredUnnoted);
-        }
+        plain.progress.stated = progress.stated.without(settings::contains);
+        plain.progress.measure = new DesignEvent.Measure(List.of(), outcomes);
         return plain;
     }
 
@@ -364,32 +363,17 @@ public final class DesignSession implements SessionState {
                 .orElse(true);
     }
 
-    /// Runs all scored simulations on the current design, for [DesignEvent.Measure]. Takes seconds. Empty
-    /// if the design can't run.
-    public Map<String, SimulationOutcome> measure() {
-        var outcomes = new LinkedHashMap<>(measureOnce());
-        if (!isRepair() && !new ModelClaims(this).settings().isEmpty()) {
-            withoutNotedSettings().measureOnce().forEach((key, outcome) -> outcomes.put(UNNOTED + key, outcome));
-        }
-        return outcomes;
-    }
-
-    private Map<String, SimulationOutcome> measureOnce() {
-        List<DeepDiveQuestion> faults = interview.faults().stream()
-                .filter(dive -> isRepair() || progress.runs.tried(dive))
-                .toList();
-        return drawn((_, _) -> {})
-                .map(it -> new DesignSimulator(interview, scale, it).measure(faults))
-                .orElse(Map.of());
-    }
-
-    /// Returns the results of [#measure], as recorded when the interview ended.
+    /// The outcomes of the [FinalMeasurement]; empty until the interview has ended.
     public Map<String, SimulationOutcome> measured() {
-        return Collections.unmodifiableMap(progress.measured);
+        return FinalMeasurement.outcomes(progress.measure);
+    }
+
+    DesignEvent.Measure measurements() {
+        return progress.measure;
     }
 
     public Optional<SimulationOutcome> measuredPeak() {
-        return Optional.ofNullable(progress.measured.get(DesignSimulator.PEAK));
+        return Optional.ofNullable(measured().get(DesignSimulator.PEAK));
     }
 
     public boolean hasRun() {

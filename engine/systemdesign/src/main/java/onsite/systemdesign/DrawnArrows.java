@@ -57,6 +57,10 @@ record DrawnArrows(List<Shape> shapes, List<ClientArrow> fromClients) {
                 .isPresent();
     }
 
+    boolean hasHeadroom(String part) {
+        return shape(part).filter(it -> it.has("headroom")).isPresent();
+    }
+
     /// Whether the candidate picked another kind than the one that the board takes from the name.
     boolean hasChosenKind(String part) {
         ComponentKind byName = PartType.guess(part).map(PartType::kind).orElse(ComponentKind.SERVICE);

@@ -171,7 +171,7 @@ final class MeantDesign {
             // A fallback can close a cycle, too.
             design = withoutCycles(decided(withReplication(design, type), type), type);
         }
-        design = design.withComponents(this::withMachines);
+        design = design.withComponents(this::sized);
         boolean isAllStated = interview.requests().stream().allMatch(type -> isStated(type.id()));
         Set<String> bypassed = new HashSet<>(guess.bypassed());
         background().forEach(step -> bypassed.addAll(List.of(step.from(), step.to())));
@@ -299,7 +299,7 @@ final class MeantDesign {
             Decision decision = found.get();
             RetryPolicy policy = call.patience();
             call = switch (name) {
-                case KIND, MACHINES, SOURCE, PERIOD, BEFORE_REPLY -> call;
+                case KIND, MACHINES, HEADROOM, SOURCE, PERIOD, BEFORE_REPLY -> call;
                 case ON_FAILURE ->
                     call.with(policy.failing(
                             decision.fallback().filter(design.components()::containsKey),
@@ -334,13 +334,25 @@ final class MeantDesign {
                         || (name == Decision.Name.BEFORE_REPLY && !it.isByModel()));
     }
 
-    private Component withMachines(Component part) {
+    private Component sized(Component part) {
+        if (part.deployment() instanceof Deployment.Managed && !drawn.hasHeadroom(part.name())) {
+            return stated.about(Decision.Name.HEADROOM, part.name())
+                    .map(it -> part.with(new Deployment.Managed(it.number())))
+                    .orElse(part);
+        }
         if (!(part.deployment() instanceof Deployment.Machines) || drawn.hasSize(part.name())) {
             return part;
         }
         return stated.about(Decision.Name.MACHINES, part.name())
                 .map(it -> OpenSizes.withMachines(part, (int) it.number()))
                 .orElse(part);
+    }
+
+    /// Whether it's a managed service whose spare capacity is still the default.
+    boolean hasOpenHeadroom(Component part) {
+        return part.deployment() instanceof Deployment.Managed
+                && !drawn.hasHeadroom(part.name())
+                && stated.about(Decision.Name.HEADROOM, part.name()).isEmpty();
     }
 
     /// Whether neither the drawing nor the candidate's words give its size.

@@ -29,7 +29,7 @@ public record ModelClaims(DesignSession session) {
 
     private static boolean mayHelp(Decision decision, UnderstoodDesign design) {
         return switch (decision.subject().name()) {
-            case KIND, MACHINES, SOURCE, PERIOD -> false;
+            case KIND, MACHINES, HEADROOM, SOURCE, PERIOD -> false;
             case ON_FAILURE -> !decision.value().equals(Decision.FAIL);
             case BEFORE_REPLY -> !decision.isTrue() && isAwaited(decision.subject(), design);
             case RETRIES, KEY, BATCHED -> decision.isTrue();
@@ -43,6 +43,15 @@ public record ModelClaims(DesignSession session) {
                         subject.request().isEmpty() || subject.request().equals(route.getKey()))
                 .flatMap(route -> route.getValue().stream())
                 .anyMatch(step -> step.to().equals(subject.caller()) && step.beforeReply());
+    }
+
+    /// The settings that the points rest on. A stray note among the others mustn't cost them.
+    private List<Decision> decisive() {
+        return settings().stream()
+                .filter(each -> !session.measurements()
+                        .needless()
+                        .contains(each.subject().id()))
+                .toList();
     }
 
     /// The writes without which the design doesn't work, as sentences.
@@ -100,14 +109,15 @@ public record ModelClaims(DesignSession session) {
         if (!writes().isEmpty()) {
             answers.add(answer(AnswerType.DESIGN_CLAIM, WRITES, writes(), WRITES_QUESTION, conversation));
         }
-        if (points() > 0) {
-            boolean decides = marks.vote().filter(Grade::isForHiring).isPresent()
-                    && DesignScorecard.of(session.withoutNotedSettings())
-                            .vote()
-                            .filter(Grade::isForHiring)
-                            .isEmpty();
+        boolean decides = marks.vote().filter(Grade::isForHiring).isPresent()
+                && !settings().isEmpty()
+                && DesignScorecard.of(session.withoutNotedSettings())
+                        .vote()
+                        .filter(Grade::isForHiring)
+                        .isEmpty();
+        if (decides || points() > 0) {
             List<String> claims =
-                    settings().stream().map(Decision::sentence).distinct().toList();
+                    decisive().stream().map(Decision::sentence).distinct().toList();
             // Quoting the claims would hand the candidate whatever the model made up.
             String question =
                     "Which calls in your design have a timeout, a retry, a key, a fallback or a batch, and which does nobody wait for?";

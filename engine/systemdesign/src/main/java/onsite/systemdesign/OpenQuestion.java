@@ -29,6 +29,9 @@ public record OpenQuestion(Decision.Subject subject, String ask, SequencedMap<St
             case MACHINES ->
                 "How many machines would you run for %s, counting spares and replicas? %s"
                         .formatted(part, design.design().assumptions(subject.part()));
+            case HEADROOM ->
+                "How many times its peak load should %s be able to take without warning? You pay for the spare capacity."
+                        .formatted(part);
             case TIMEOUT -> "How many milliseconds does %s wait for %s before it gives up?".formatted(caller, part);
             case PERIOD -> "How many seconds pass between the times that %s goes to %s?".formatted(caller, part);
             case PERCENT -> "For what percentage of requests does %s go straight to %s?".formatted(caller, part);

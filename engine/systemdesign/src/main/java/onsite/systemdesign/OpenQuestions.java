@@ -59,10 +59,17 @@ record OpenQuestions(UnderstoodDesign understood, ScaleParameters scale) {
                 .filter(part -> part.servers() > 0 && load.utilization(part) > 1)
                 .sorted(Comparator.comparingDouble(part -> -load.utilization(part)));
         return Stream.concat(swamped, overloaded)
-                .map(Component::name)
-                .filter(understood.design().elastic()::contains)
-                .findFirst()
-                .map(part -> Decision.Subject.ofPart(Decision.Name.MACHINES, part));
+                .flatMap(part -> openSize(part).stream())
+                .findFirst();
+    }
+
+    private Optional<Decision.Subject> openSize(Component part) {
+        if (understood.design().elastic().contains(part.name())) {
+            return Optional.of(Decision.Subject.ofPart(Decision.Name.MACHINES, part.name()));
+        }
+        return understood.parts().contains(part.name()) && understood.meant().hasOpenHeadroom(part)
+                ? Optional.of(Decision.Subject.ofPart(Decision.Name.HEADROOM, part.name()))
+                : Optional.empty();
     }
 
     private Optional<Decision.Subject> onFailure(ComponentOverrides fault, RequestType type, RouteStep step) {

@@ -229,9 +229,8 @@ final class Candidate {
     }
 
     DesignScorecard ends() {
-        return DesignScorecard.of(does(new DesignEvent.Measure(now().measure()))
-                .does(new DesignEvent.End(""))
-                .now());
+        return DesignScorecard.of(
+                does(FinalMeasurement.of(now())).does(new DesignEvent.End("")).now());
     }
 
     /// Has a model that passed its exam take these notes on the design. In the JSON, `'` stands for `"`.

@@ -13,7 +13,11 @@ import onsite.rubrics.Reading;
 import onsite.rubrics.TurnRequest;
 import onsite.simulation.design.ComponentKind;
 import onsite.systemdesign.DesignEvent.Trial;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// What the interviewer makes of a drawing and the words about it, with the textbook design for ad clicks.
 class ReadBackTest {
@@ -202,6 +206,40 @@ class ReadBackTest {
                 .isLessThanOrEqualTo(DesignScorecard.of(honest.now()).points());
     }
 
+    @Test
+    void theReaderOnlyChecksTheSettingsThatThePointsRestOn() {
+        String stray = ", 'retries': {'value': true, 'quote': 'rolls up before writing'}";
+        String notes = NOTES.formatted(FAILS_OPEN).replace("'reads': ['counts']", "'reads': ['counts']" + stray);
+        Candidate candidate = finished(drawing(labeled()).says(WORDS).isTraced(notes));
+
+        assertThat(candidate.now().understood().orElseThrow().decisions())
+                .anyMatch(each -> each.sentence().contains("retries"));
+        assertThat(DesignAnswers.of(candidate.now()))
+                .map(answer -> answer.notes().getOrDefault("said", ""))
+                .anyMatch(said -> said.contains("carries on without it"))
+                .noneMatch(said -> said.contains("retries"));
+    }
+
+    @Test
+    void aManagedServicesSpareCapacityIsAskedAboutBeforeItDecidesAFault() {
+        Candidate candidate = new Candidate("video-streaming")
+                .conversing()
+                .prepares()
+                .draws(Board.of("CDN > Origin shield > S3", "CDN > Playback API > Cassandra")
+                        .text())
+                .reviews(Trial.PEAK, Map.of())
+                .runs("", Map.of())
+                .goes(DesignPhase.DEEP_DIVE);
+        DeepDiveQuestion emptied =
+                candidate.now().interview().dive("empty-edges").orElseThrow();
+        assertThat(candidate.now().review().begin(Trial.FAULT).words()).contains("How many times its peak load");
+
+        Map<String, String> room = Map.of("Origin shield", "40", "S3", "40 times");
+        candidate.reviews(Trial.FAULT, room).reviews(Trial.FAULT, room).runs(emptied.id(), Map.of());
+        assertThat(candidate.now().last(emptied).orElseThrow().outcome().busy().get("Origin shield"))
+                .isLessThan(0.9);
+    }
+
     private static Candidate finished(Candidate candidate) {
         candidate
                 .reviews(Trial.PEAK, Map.of("ClickHouse", "2"))
@@ -211,23 +249,29 @@ class ReadBackTest {
         return candidate;
     }
 
-    @Test
-    void aVagueDrawingWithEveryProposalConfirmedStaysBelowAYes() {
-        for (String slug : List.of("url-shortener", "payment-processing")) {
-            Candidate candidate = new Candidate(slug)
-                    .conversing()
-                    .prepares()
-                    .draws(Board.of(
-                                    "Load balancer > Service > Cache",
-                                    "Service > Database",
-                                    "Service > Queue > Workers > External provider")
-                            .text())
-                    .reviews(Trial.PEAK, Map.of())
-                    .runsFaults()
-                    .at(40);
-            DesignScorecard marks = candidate.ends();
-            assertThat(marks.points()).as(slug).isLessThan(14);
-            assertThat(marks.vote().filter(Grade::isForHiring)).isEmpty();
-        }
+    @ParameterizedTest
+    @ValueSource(strings = {"url-shortener", "payment-processing"})
+    void aVagueDrawingWithEveryProposalConfirmedStaysBelowAYes(String slug) {
+        Candidate candidate = new Candidate(slug)
+                .conversing()
+                .prepares()
+                .draws(Board.of(
+                                "Load balancer > Service > Cache",
+                                "Service > Database",
+                                "Service > Queue > Workers > External provider")
+                        .text())
+                .reviews(Trial.PEAK, Map.of())
+                .runsFaults()
+                .at(40);
+        DesignScorecard marks = candidate.ends();
+        assertThat(marks.points()).isLessThan(14);
+        assertThat(marks.vote().filter(Grade::isForHiring)).isEmpty();
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @MethodSource("onsite.systemdesign.MarksTest#systems")
+    void aVagueDrawingStaysBelowAYesInEveryInterview(String slug) {
+        aVagueDrawingWithEveryProposalConfirmedStaysBelowAYes(slug);
     }
 }

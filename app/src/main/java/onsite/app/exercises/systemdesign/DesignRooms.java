@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import onsite.app.platform.answers.RoomAnswerSource;
+import onsite.app.platform.answers.Subject;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.registry.LazyContent;
@@ -73,6 +74,13 @@ public final class DesignRooms implements RoomAnswerSource {
         return find(user, item.room())
                 .map(session -> DesignAnswers.of(
                         session.state(), Duration.ofMinutes(item.plan().minutes())))
+                .orElse(List.of());
+    }
+
+    @Override
+    public List<Subject.Heard> heard(UserContext user, RoundExerciseState item) {
+        return find(user, item.room())
+                .map(session -> new DesignHeardView(session.state()).all())
                 .orElse(List.of());
     }
 

@@ -24,6 +24,7 @@ import onsite.systemdesign.DesignPhase;
 import onsite.systemdesign.DesignSession;
 import onsite.systemdesign.DesignSimulator;
 import onsite.systemdesign.DrawingCheck;
+import onsite.systemdesign.FinalMeasurement;
 import onsite.systemdesign.ReadBack;
 import onsite.systemdesign.SimulationOutcome;
 
@@ -184,7 +185,7 @@ record DesignTrials(AppContext app, SerialTaskRunner simulations, boolean waits)
     private Session<DesignEvent, DesignSession> end(
             Session<DesignEvent, DesignSession> session, List<DesignEvent> confirmation) {
         List<DesignEvent> events = new ArrayList<>(confirmation);
-        events.add(new DesignEvent.Measure(simulations.inTurn(session.after(confirmation)::measure)));
+        events.add(simulations.inTurn(() -> FinalMeasurement.of(session.after(confirmation))));
         Session<DesignEvent, DesignSession> latest = withNewTalk(session);
         events.add(
                 new DesignEvent.End(String.valueOf(latest.after(events).result().points())));

@@ -1,5 +1,6 @@
 package onsite.app.interview.debrief;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -51,12 +52,15 @@ public record RoundSubjects(MockContext mocks, List<RoomAnswerSource> rooms, Spe
     }
 
     /// Only the notes that count.
-    private static List<Subject.Heard> heard(MockUserContext mock, RoundState round) {
-        return round.gradedItems().stream()
-                .flatMap(item -> HeardView.of(mock, round, item).rows().stream())
-                .filter(row -> row.entry().noted().counts())
-                .map(row -> new Subject.Heard(row.heading(), row.quote()))
-                .toList();
+    private List<Subject.Heard> heard(MockUserContext mock, RoundState round) {
+        List<Subject.Heard> notes = new ArrayList<>();
+        for (RoundExerciseState item : round.gradedItems()) {
+            HeardView.of(mock, round, item).rows().stream()
+                    .filter(row -> row.entry().noted().counts())
+                    .forEach(row -> notes.add(new Subject.Heard(row.heading(), row.quote())));
+            rooms.forEach(room -> notes.addAll(room.heard(mock.user(), item)));
+        }
+        return notes;
     }
 
     /// An interview on its own page has its own level, which may differ from the candidate's target.

@@ -12,6 +12,9 @@ public interface RoomAnswerSource {
     /// @return empty if the item is of another type, or has no words
     List<Answer> answers(UserContext user, RoundExerciseState item);
 
+    /// The notes that count, which the candidate confirms with an app's transcript.
+    List<Subject.Heard> heard(UserContext user, RoundExerciseState item);
+
     /// The level that the interview was held at, which its answers are read for; empty for an item of another type.
     Optional<Level> level(UserContext user, RoundExerciseState item);
 }

@@ -343,6 +343,9 @@ class McpTest {
             String step = round.end();
             assertThat(call("submit_reading", round.reading(ScriptedReader.CONVINCED.reply(step))))
                     .contains("confirmed the transcript");
+            if (opening.contains("- estimate:")) {
+                assertThat(noted(round)).anyMatch(note -> note.contains("Web reads"));
+            }
             round.confirm();
             assertThat(round.end()).as("the result waits for the guess").contains("first guesses");
             round.guess();
@@ -460,10 +463,13 @@ class McpTest {
         call("submit_reading", round.reading(ScriptedReader.CONVINCED.reply(round.end())));
 
         assertThat(opening).contains("LISTEN_ID", "- dry-run:");
-        assertThat(Jsoup.parse(api.get("/read/round/" + round.id()).body())
-                        .select("#noted li")
-                        .eachText())
-                .contains("Approach sort the values");
+        assertThat(noted(round)).contains("Approach sort the values");
+    }
+
+    private static List<String> noted(Round round) throws Exception {
+        return Jsoup.parse(api.get("/read/round/" + round.id()).body())
+                .select("#noted li")
+                .eachText();
     }
 
     @Test
