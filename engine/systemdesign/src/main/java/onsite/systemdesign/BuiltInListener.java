@@ -47,7 +47,7 @@ record BuiltInListener(DesignSession now, DesignMessage message, String words) {
             case DONE ->
                 now.step().compareTo(DesignPhase.DESIGN) <= 0
                         && !isWaiting
-                        && (now.step() != DesignPhase.DESIGN || now.hasDrawn());
+                        && (now.step() != DesignPhase.DESIGN || now.design().hasDrawn());
             case YES ->
                 isWaiting
                         ? now.review().asking().isEmpty() && latestTopic().equals(ReadBack.TOPIC)
@@ -72,7 +72,7 @@ record BuiltInListener(DesignSession now, DesignMessage message, String words) {
     private boolean isAfterLastProbe() {
         return now.transcript().all().latest().move() == Move.CLOSE
                 && now.discussed()
-                        .filter(dive -> !dive.isGrowth() && now.failed(dive))
+                        .filter(dive -> !dive.isGrowth() && now.results().failed(dive))
                         .isEmpty();
     }
 
@@ -122,7 +122,7 @@ record BuiltInListener(DesignSession now, DesignMessage message, String words) {
     }
 
     private Optional<String> latestSize() {
-        return now.understood().stream()
+        return now.design().understood().stream()
                 .flatMap(design -> design.decisions().reversed().stream())
                 .map(Decision::subject)
                 .filter(subject -> subject.name() == Decision.Name.MACHINES)
@@ -181,7 +181,7 @@ record BuiltInListener(DesignSession now, DesignMessage message, String words) {
         if (message.act() != DialogueAct.YES) {
             return Optional.empty();
         }
-        Reply reply = now.missingEstimates().isEmpty()
+        Reply reply = now.sheet().missingEstimates().isEmpty()
                 ? DesignReplies.offerToMoveOn("Okay. Shall we move on?")
                 : Reply.about(Move.ANSWER, latestTopic(), "Okay.");
         return Optional.of(new Outcome(reply, List.of(new Observation.Confirmation())));

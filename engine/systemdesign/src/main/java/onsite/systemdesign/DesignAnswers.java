@@ -154,9 +154,10 @@ public final class DesignAnswers {
                             invariant.note()),
                     conversation.isEmpty() ? List.of(new Exchange(question, "")) : conversation);
         }
-        String drawing = session.understood()
+        String drawing = session.design()
+                .understood()
                 .map(design -> DrawingDescription.of(design, session.drawing(), session.scale()))
-                .or(() -> session.asMeant().map(design -> DrawingDescription.of(design, session.drawing())))
+                .or(() -> session.design().asMeant().map(design -> DrawingDescription.of(design, session.drawing())))
                 .map("\n\nTheir final drawing:\n"::concat)
                 .orElse("");
         String risk = invariant
@@ -285,14 +286,16 @@ public final class DesignAnswers {
         parts.add("A measure that's already in the drawing counts as a fix if the candidate names it.");
         parts.add("Removing a required feature, or the call that provides it, isn't a fix.");
         parts.add("Their drawing:\n" + asked.before().strip());
-        first.ifPresent(run -> parts.add("Simulated: " + session.result(dive, run)));
+        first.ifPresent(run -> parts.add("Simulated: " + session.results().result(dive, run)));
         if (!asked.after().equals(asked.before())) {
             parts.add("During this question, they changed it to:\n"
                     + asked.after().strip());
         }
-        session.last(dive)
+        session.results()
+                .last(dive)
                 .filter(run -> !first.equals(Optional.of(run)))
-                .ifPresent(run -> parts.add("The last simulation: " + session.result(dive, run)));
+                .ifPresent(run ->
+                        parts.add("The last simulation: " + session.results().result(dive, run)));
         return "\n\n" + String.join("\n\n", parts);
     }
 }

@@ -175,7 +175,7 @@ final class DesignEventReplayer {
     private void observe(Observation observation) {
         switch (observation) {
             case Observation.Estimate estimate
-            when !session.areEstimatesFrozen() -> {
+            when !session.sheet().areEstimatesFrozen() -> {
                 progress.observations.add(estimate);
                 if (estimate.evidence().counts()) {
                     estimate(estimate.id(), estimate.calculation());
@@ -290,11 +290,11 @@ final class DesignEventReplayer {
     }
 
     private void estimate(String id, String text) {
-        if (session.areEstimatesFrozen()) {
+        if (session.sheet().areEstimatesFrozen()) {
             return;
         }
         progress.estimates.put(id, text);
-        interviewer.noticeSlips(session.grades(), () -> session.groundwork(progress.estimates));
+        interviewer.noticeSlips(session.sheet().grades(), () -> session.sheet().groundwork(progress.estimates));
     }
 
     private void draw(String board) {
@@ -333,7 +333,7 @@ final class DesignEventReplayer {
         if (beginsDrawing
                 && progress.frozen.isEmpty()
                 && !first.numbers().isEmpty()
-                && interviewer.doubts(session.groundwork(progress.estimates))) {
+                && session.gate().doubts(session.sheet().groundwork(progress.estimates))) {
             progress.step = DesignPhase.ESTIMATE;
             return;
         }
@@ -420,7 +420,7 @@ final class DesignEventReplayer {
         discussion.dropProbe(event.dive());
         progress.current = dive;
         progress.step = DesignPhase.DEEP_DIVE; // where its result is shown
-        boolean failed = session.failed(dive.get(), run);
+        boolean failed = session.results().failed(dive.get(), run);
         interviewer.comment(
                 dive.get(), run, failed, session.needsReader() && (failed || !session.isAnswered(dive.get())));
     }

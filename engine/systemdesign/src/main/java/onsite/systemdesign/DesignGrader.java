@@ -25,8 +25,8 @@ final class DesignGrader {
 
     DesignGrader(DesignSession session) {
         this.session = session;
-        drawing = session.drawn((_, sentence) -> mistakes.add(sentence));
-        work = session.groundwork();
+        drawing = session.design().drawn((_, sentence) -> mistakes.add(sentence));
+        work = session.sheet().groundwork();
     }
 
     DesignScorecard marks() {
@@ -113,12 +113,12 @@ final class DesignGrader {
         boolean repaired = session.interview().faults().stream()
                 .anyMatch(dive -> session.runs()
                         .first(dive)
-                        .filter(run -> session.failed(dive, run))
+                        .filter(run -> session.results().failed(dive, run))
                         .isPresent());
         if (topic == Topic.FAULTS
                 && session.interview().deepDives().stream()
                         .anyMatch(dive -> !dive.isGrowth()
-                                && session.failed(dive)
+                                && session.results().failed(dive)
                                 && !session.interview().faults().contains(dive))) {
             return "Your design survived the two faults that count.";
         }
@@ -151,7 +151,7 @@ final class DesignGrader {
         boolean isEarly = Scorecard.isEarly(
                 session.used(session.latest()),
                 Duration.ofMinutes(session.interview().minutes()));
-        boolean couldRun = drawing.isPresent() || !session.hasDrawn();
+        boolean couldRun = drawing.isPresent() || !session.design().hasDrawn();
         if (isEarly || !couldRun || session.isRepair()) {
             return Optional.empty();
         }
@@ -209,13 +209,15 @@ final class DesignGrader {
     }
 
     private boolean isBlank(Estimate estimate) {
-        return session.estimates().getOrDefault(estimate.id(), "").isBlank();
+        return session.sheet().estimates().getOrDefault(estimate.id(), "").isBlank();
     }
 
     private String mistake(EstimateGrader.Grade grade) {
         Estimate estimate = grade.estimate();
-        String typed =
-                session.countedEstimates().getOrDefault(estimate.id(), "").strip();
+        String typed = session.sheet()
+                .countedEstimates()
+                .getOrDefault(estimate.id(), "")
+                .strip();
         boolean lacksUnit = estimate.one().bytes() > 0 && typed.matches("[\\d.,]+");
         String wrote = grade.written()
                 .map(estimate::words)
@@ -236,7 +238,7 @@ final class DesignGrader {
 
     /// Returns the flaw that disqualifies the design, if any.
     private Optional<Flaw> stop() {
-        if (!session.hasDrawn()) {
+        if (!session.design().hasDrawn()) {
             return flaw(
                     "There's no design to grade yet.",
                     "You wrapped up without a drawing.",
@@ -315,7 +317,7 @@ final class DesignGrader {
     }
 
     private Optional<Flaw> ungrounded() {
-        if (session.didGroundwork()) {
+        if (session.sheet().didGroundwork()) {
             return Optional.empty();
         }
         if (work.hasLoad()) {

@@ -50,7 +50,7 @@ record DesignHints(DesignSession now, Optional<DrawingCheck> check) {
     }
 
     private Stream<Reply> forDive(DeepDiveQuestion dive) {
-        Optional<DesignSession.DiveRun> run = now.last(dive);
+        Optional<DesignSession.DiveRun> run = now.results().last(dive);
         Reply path = fix(now.runs().tried(dive) ? missingPath(Optional.of(dive)) : "");
         Reply trace =
                 nudge("Follow one request through your drawing while that happens. Where does it first go wrong?");
@@ -58,7 +58,7 @@ record DesignHints(DesignSession now, Optional<DrawingCheck> check) {
             return Stream.of(path, trace);
         }
         DeepDiveQuestion fitted = now.fitted(dive);
-        Reply first = run.filter(it -> !dive.isGrowth() && now.failed(dive, it))
+        Reply first = run.filter(it -> !dive.isGrowth() && now.results().failed(dive, it))
                 .filter(it -> DesignInterviewer.repeatsCalls(fitted, it) || hasLead(dive, fitted))
                 .map(it -> now.scale()
                         .fill(
@@ -81,7 +81,7 @@ record DesignHints(DesignSession now, Optional<DrawingCheck> check) {
     }
 
     private String missingPath(Optional<DeepDiveQuestion> dive) {
-        return now.drawn((_, _) -> {}).map(it -> it.hint(dive)).orElse("");
+        return now.design().drawn((_, _) -> {}).map(it -> it.hint(dive)).orElse("");
     }
 
     private static Reply nudge(String words) {

@@ -5,12 +5,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import onsite.exercise.interview.Level;
 import onsite.interviewer.Line;
 import onsite.interviewer.Move;
 import onsite.interviewer.Reply;
-import onsite.interviewer.Topic;
 import onsite.systemdesign.DesignSession.DiveRun;
 import onsite.systemdesign.EstimateGrader.Grade;
 
@@ -28,17 +26,12 @@ final class DesignInterviewer {
     private static final String WRITE_DOWN = " Then write down your API, and your tables with their keys.";
     private static final String DRAW = "Now draw it. What does a request pass through?";
 
-    private static final int DOUBTS_MAX = 2;
-
     private final DesignInterview interview;
     private final Level level;
     private final ScaleParameters scale;
     private final DesignProgress progress;
     private final DesignTranscript transcript;
     private final Set<String> objections = new HashSet<>();
-    private final Set<HiddenRequirement> told = new HashSet<>();
-    private int loadDoubts;
-    private int otherDoubts;
 
     DesignInterviewer(
             DesignInterview interview,
@@ -53,25 +46,16 @@ final class DesignInterviewer {
         this.transcript = transcript;
     }
 
-    /// Whether the interviewer volunteered this fact.
-    boolean told(HiddenRequirement fact) {
-        return told.contains(fact);
-    }
-
     void say(String text) {
         say(Reply.of(Move.SPEAK, text));
     }
 
-    private void say(Reply reply) {
+    void say(Reply reply) {
         transcript.say(Reply.about(reply.move(), reply.topic(), scale.fill(reply.words())));
     }
 
     private List<HiddenRequirement> facts(Predicate<HiddenRequirement> which) {
         return interview.facts(level).stream().filter(which).toList();
-    }
-
-    private static String answers(List<HiddenRequirement> facts) {
-        return facts.stream().map(HiddenRequirement::answer).collect(Collectors.joining(" "));
     }
 
     void hearChoice(WalkthroughQuiz.Answer answer) {
@@ -93,7 +77,7 @@ final class DesignInterviewer {
             case ESTIMATE -> {
                 List<HiddenRequirement> missing = facts(fact -> fact.essential() && !asked.contains(fact.id()));
                 if (!missing.isEmpty()) {
-                    say("You'll need a few numbers. " + answers(missing));
+                    say("You'll need a few numbers. " + HiddenRequirement.answers(missing));
                 }
                 if (!progress.rules.takesNotes() || !hasLoadEstimate()) {
                     say("How many requests do we have to handle at peak?");
@@ -129,76 +113,6 @@ final class DesignInterviewer {
                     .filter(slip -> !work.get().isGuess(grade) && objections.add(slip.formula()))
                     .ifPresent(slip -> say(slip.say()));
         }
-    }
-
-    /// Challenges the load estimate, then the other estimates. The second challenge repeats the relevant facts.
-    /// After that, the candidate may draw anyway.
-    ///
-    /// @return whether the candidate has to go back to the estimates
-    boolean doubts(RequiredEstimates work) {
-        if (work.isDone()) {
-            return false;
-        }
-        boolean isLoad = !work.hasLoad();
-        int times = isLoad ? ++loadDoubts : ++otherDoubts;
-        if (times > DOUBTS_MAX) {
-            return false;
-        }
-        Reply doubt = isLoad ? doubt(work.load(), work) : otherDoubt(work);
-        if (times < DOUBTS_MAX) {
-            say(doubt.after("Before you draw:"));
-        } else {
-            List<HiddenRequirement> facts = facts(fact -> isLoad ? leadsToLoad(fact) : leadsToOthers(fact));
-            told.addAll(facts);
-            String stakes = "Try once more: without this calculation, your design won't count.";
-            String words = (doubt.words() + " " + answers(facts)).strip() + " " + stakes;
-            say(Reply.about(doubt.move(), doubt.topic(), words));
-        }
-        return true;
-    }
-
-    private static boolean leadsToLoad(HiddenRequirement fact) {
-        return fact.essential()
-                || fact.shows().flatMap(HiddenRequirement.Consequence::slip).isPresent();
-    }
-
-    private boolean leadsToOthers(HiddenRequirement fact) {
-        return fact.shows()
-                .flatMap(HiddenRequirement.Consequence::estimate)
-                .filter(interview.counted()::contains)
-                .isPresent();
-    }
-
-    private static Reply otherDoubt(RequiredEstimates work) {
-        List<Estimate> others = work.others().stream().map(Grade::estimate).toList();
-        String labels = others.stream().map(each -> "“" + each.label() + "”").collect(Collectors.joining(" or "));
-        return work.others().stream()
-                .filter(grade -> grade.written().isPresent())
-                .findFirst()
-                .map(grade -> doubt(grade, work))
-                .orElse(asking(others.size() == 1 ? others : List.of(), "I also need " + labels + "."));
-    }
-
-    private static Reply asking(List<Estimate> wanted, String words) {
-        return Reply.about(
-                Move.SPEAK, new Topic.Estimate(wanted.stream().map(Estimate::id).toList(), "", false), words);
-    }
-
-    /// Words the challenge. Every guess gets the same one, close or not.
-    private static Reply doubt(Grade grade, RequiredEstimates work) {
-        Estimate estimate = grade.estimate();
-        if (grade.written().isEmpty()) {
-            return asking(List.of(estimate), "I don't have your number for “%s” yet.".formatted(estimate.label()));
-        }
-        Quantity written = grade.written().get();
-        if (!written.hasSameDimension(grade.right())) {
-            return asking(List.of(), "%s has the wrong unit for “%s.”".formatted(written, estimate.label()));
-        }
-        String direction = written.inBaseUnits() < grade.right().inBaseUnits() ? "low" : "high";
-        String words = work.isGuess(grade)
-                ? "How did you get %s? Write out the calculation, starting from my numbers.".formatted(written)
-                : "%s looks far too %s to me. Take another look.".formatted(written, direction);
-        return Reply.of(Move.SPEAK, words);
     }
 
     /// Explains why a design wouldn't count, before any fault is injected.

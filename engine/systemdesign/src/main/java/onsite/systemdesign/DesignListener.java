@@ -23,7 +23,7 @@ record DesignListener(DesignSession now) {
     SequencedMap<String, String> listenFor() {
         var wanted = new LinkedHashMap<String, String>();
         if (!now.isRepair()) {
-            if (!now.areEstimatesFrozen()) {
+            if (!now.sheet().areEstimatesFrozen()) {
                 now.interview().estimates().forEach(each -> wanted.put(ESTIMATE + each.id(), describe(each)));
             }
             topics().forEach((topic, about) -> {
@@ -40,7 +40,7 @@ record DesignListener(DesignSession now) {
     }
 
     private String describe(Estimate estimate) {
-        String known = now.heardEstimates().getOrDefault(estimate.id(), "");
+        String known = now.sheet().heardEstimates().getOrDefault(estimate.id(), "");
         return "Their estimate of “%s”. Value: their own numbers as one formula and its result with its unit, such as 20M * 10 / 86400 = 2300/s.%s"
                 .formatted(estimate.label(), known.isBlank() ? "" : " Already noted, so only note a change: " + known);
     }
@@ -75,7 +75,7 @@ record DesignListener(DesignSession now) {
     }
 
     List<DeepDiveQuestion.Prediction> predictions() {
-        return now.takesPredictions()
+        return now.results().takesPredictions()
                 ? now.discussed().orElseThrow().predict().stream()
                         .filter(each -> each.measure() != DeepDiveQuestion.Measure.WORDS)
                         .toList()

@@ -89,9 +89,9 @@ record DesignReplies(DesignSession now, Duration left, Optional<DrawingCheck> ch
         String offers;
         if (now.discussed().isPresent()) {
             String cause = now.discussed()
-                    .flatMap(now::last)
+                    .flatMap(now.results()::last)
                     .filter(run -> run.unmet().isEmpty())
-                    .map(run -> " If it's about the run: " + now.cause(run))
+                    .map(run -> " If it's about the run: " + now.results().cause(run))
                     .orElse("");
             offers = "If it's a design choice, that's your call." + cause + " You can also ask for a hint, or move on.";
         } else if (now.step().compareTo(DesignPhase.DESIGN) < 0) {
@@ -107,25 +107,29 @@ record DesignReplies(DesignSession now, Duration left, Optional<DrawingCheck> ch
     }
 
     private Reply statement(CandidateMessage message, String objection) {
-        if (now.discussed().filter(dive -> !dive.isGrowth() && now.failed(dive)).isPresent()
-                && now.hasChangedSinceRun()) {
+        if (now.discussed()
+                        .filter(dive -> !dive.isGrowth() && now.results().failed(dive))
+                        .isPresent()
+                && now.design().hasChangedSinceRun()) {
             return offerToMoveOn("Okay, I see the change. Shall I run it again?");
         }
         Reply next = followUp(objection);
         if (!next.words().isEmpty()) {
             return next;
         }
-        if (now.takesPredictions() && now.step() == DesignPhase.DEEP_DIVE) {
+        if (now.results().takesPredictions() && now.step() == DesignPhase.DEEP_DIVE) {
             return onward(Move.ANSWER).after("Okay.");
         }
-        Reply instruction = now.step() == DesignPhase.DESIGN && !now.hasDrawn()
+        Reply instruction = now.step() == DesignPhase.DESIGN && !now.design().hasDrawn()
                 ? instruct(Move.ANSWER, "draw", "Put that on the board, and tell me when you want me to try it.")
                 : onward(Move.ANSWER);
         Reply limit = instruct(
                 Move.ANSWER,
                 "routes",
                 "I take the routes from your arrows, and you can correct them under “What I heard.”");
-        if (now.step() == DesignPhase.DESIGN && now.hasDrawn() && !transcript().has(limit.topic())) {
+        if (now.step() == DesignPhase.DESIGN
+                && now.design().hasDrawn()
+                && !transcript().has(limit.topic())) {
             return limit.after("Okay.");
         }
         boolean isDue = message.isLong() && !transcript().has(instruction.topic());
@@ -148,8 +152,8 @@ record DesignReplies(DesignSession now, Duration left, Optional<DrawingCheck> ch
         return now.isWrappingUp()
                 || (now.step() == DesignPhase.DEEP_DIVE
                         && now.current()
-                                .filter(dive ->
-                                        dive.event().isEmpty() || now.last(dive).isPresent())
+                                .filter(dive -> dive.event().isEmpty()
+                                        || now.results().last(dive).isPresent())
                                 .isPresent());
     }
 
@@ -230,7 +234,7 @@ record DesignReplies(DesignSession now, Duration left, Optional<DrawingCheck> ch
             return instruct(move, "end", "That's all from me, so you can end the interview.");
         }
         boolean failed = now.discussed()
-                .filter(dive -> !dive.isGrowth() && now.failed(dive))
+                .filter(dive -> !dive.isGrowth() && now.results().failed(dive))
                 .isPresent();
         return switch (now.step()) {
             case CLARIFY -> instruct(move, ONWARD + "-estimate", "Do you have what you need to move on?");

@@ -2,17 +2,11 @@ package onsite.systemdesign;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import onsite.catalog.yaml.ErrorSink;
 import onsite.coach.memory.Rating;
 import onsite.coach.session.SessionResult;
 import onsite.coach.session.SessionState;
@@ -20,10 +14,8 @@ import onsite.coach.session.TimedEvent;
 import onsite.exercise.interview.Grade;
 import onsite.exercise.interview.Level;
 import onsite.interviewer.Line;
-import onsite.interviewer.Observation;
 import onsite.interviewer.SavedLines;
 import onsite.rubrics.Turn.Probe;
-import onsite.simulation.design.Architecture;
 import onsite.systemdesign.compat.DesignRuleVersion;
 
 /// The current state of one interview, for pages and graders to read. [DesignEventReplayer] rebuilds it from the
@@ -37,6 +29,7 @@ public final class DesignSession implements SessionState {
     private final Level level;
     private final ScaleParameters scale;
     private final DesignInterviewer interviewer;
+    private final EstimateGate gate;
     private final DesignDiscussion discussion;
     private final DesignTranscript transcript;
     private final WalkthroughQuiz walkthrough;
@@ -45,9 +38,7 @@ public final class DesignSession implements SessionState {
     private final DesignProgress progress;
     private final List<TimedEvent<DesignEvent>> events;
     private final SavedLines saved;
-
-    /// Reading a drawing takes milliseconds, and a page needs the result many times.
-    private final Map<List<Object>, Optional<UnderstoodDesign>> understood = new ConcurrentHashMap<>();
+    private final CurrentDesign design;
 
     /// @param predicted the candidate's predictions, by metric name
     /// @param unmet a hint about a [RequestPathRequirement] that the design didn't meet, or empty
@@ -69,7 +60,9 @@ public final class DesignSession implements SessionState {
         level = first.level().orElse(Level.SENIOR);
         scale = interview.scale(level).with(ScaleRandomizer.read(first.numbers()));
         progress = new DesignProgress(first, began);
+        design = new CurrentDesign(this, progress);
         interviewer = new DesignInterviewer(interview, level, scale, progress, transcript);
+        gate = new EstimateGate(interview, level, interviewer::say);
         discussion = new DesignDiscussion(level);
         walkthrough = new WalkthroughQuiz(
                 interview.walkthrough().stream()
@@ -85,7 +78,7 @@ public final class DesignSession implements SessionState {
     public DeepDiveQuestion fitted(DeepDiveQuestion dive) {
         return dive.event()
                 .filter(FaultFactory::killsCaches)
-                .flatMap(_ -> drawn((_, _) -> {}))
+                .flatMap(_ -> design().drawn((_, _) -> {}))
                 .flatMap(it -> FallbackFaultTarget.forCache(it.architecture()))
                 .map(part -> dive.withoutCache(MetricFormat.label(part.name())))
                 .or(() ->
@@ -107,7 +100,7 @@ public final class DesignSession implements SessionState {
         if (!rules().asksEverything()) {
             return List.of();
         }
-        Stream<Invariant> lag = understood().stream()
+        Stream<Invariant> lag = design().understood().stream()
                 .flatMap(design -> design.replicasRead().stream())
                 .limit(1)
                 .map(Invariant::aboutLagOf);
@@ -127,7 +120,7 @@ public final class DesignSession implements SessionState {
     boolean isUnlocked(DeepDiveQuestion dive) {
         return dive.after()
                 .map(after ->
-                        interview.dive(after.failed()).filter(this::failed).isPresent())
+                        interview.dive(after.failed()).filter(results()::failed).isPresent())
                 .orElse(true);
     }
 
@@ -164,83 +157,9 @@ public final class DesignSession implements SessionState {
         return progress.needsReader;
     }
 
-    /// A run's result as a sentence or two.
-    String result(DeepDiveQuestion dive, DiveRun run) {
-        SimulationOutcome outcome = run.outcome();
-        if (dive.isGrowth()) {
-            return scale.fill(DesignInterviewer.BOTTLENECK, MetricFormat.words(outcome));
-        }
-        String verdict = failed(dive, run) ? "It didn't hold. " : "It held. ";
-        if (!run.unmet().isEmpty()) {
-            return verdict + run.unmet();
-        }
-        return verdict + MetricFormat.sentence(MetricFormat.clause(dive, outcome, interview.objectives(dive), scale));
-    }
-
-    /// Sentences about the busiest parts in a run.
-    String cause(DiveRun run) {
-        String busiest = run.outcome().busy().entrySet().stream()
-                .sorted(Map.Entry.<String, Double>comparingByValue()
-                        .reversed()
-                        .thenComparing(Map.Entry.comparingByKey()))
-                .limit(2)
-                .map(part -> "%s was %s busy"
-                        .formatted(MetricFormat.label(part.getKey()), MetricFormat.share(part.getValue())))
-                .collect(Collectors.joining(", and "));
-        return (faultTargets().orElse("") + " " + busiest + ".").strip();
-    }
-
-    public boolean failed(DeepDiveQuestion dive, DiveRun run) {
-        return !run.unmet().isEmpty() || !run.outcome().survives(interview.objectives(dive), scale);
-    }
-
-    /// Whether the design didn't survive the latest run of a deep dive.
-    public boolean failed(DeepDiveQuestion dive) {
-        return last(dive).filter(run -> failed(dive, run)).isPresent();
-    }
-
-    public Optional<DiveRun> last(DeepDiveQuestion dive) {
-        return progress.runs.last(dive);
-    }
-
-    /// Grades the candidate's estimates, as far as they can be evaluated.
-    public List<EstimateGrader.Grade> grades() {
-        return EstimateGrader.ofTexts(interview, scale, EstimateReading.calculations(this, progress.estimates));
-    }
-
-    /// The steps in an estimate's field, as they're graded.
-    ///
-    /// @param names the results of earlier estimates
-    public List<CalculationStep> steps(Estimate estimate, Map<String, Quantity> names) {
-        return EstimateReading.in(this, progress.estimates.getOrDefault(estimate.id(), ""), estimate, names)
-                .steps(names);
-    }
-
-    RequiredEstimates groundwork(Map<String, String> texts) {
-        return RequiredEstimates.of(interview, scale, EstimateReading.calculations(this, texts), first.groundwork());
-    }
-
-    RequiredEstimates groundwork() {
-        return groundwork(countedEstimates());
-    }
-
-    /// Whether the candidate calculated enough before drawing for the design to count.
-    public boolean didGroundwork() {
-        return isRepair() || rules().takesNotes() || groundwork().isDone();
-    }
-
-    /// Whether a simulation has shown the load, so that an estimate would come too late.
-    public boolean areEstimatesFrozen() {
-        return rules().takesNotes() && progress.frozen.isPresent();
-    }
-
     /// Completes “before”, for the moment up to which questions and estimates count.
     String deadline(String ofEarlierRules) {
         return rules().takesNotes() ? "the first simulation" : ofEarlierRules;
-    }
-
-    Map<String, String> countedEstimates() {
-        return progress.frozen.orElseGet(progress::snapshot).estimates();
     }
 
     Set<String> countedQuestions() {
@@ -249,42 +168,6 @@ public final class DesignSession implements SessionState {
 
     Instant frozenAt() {
         return progress.frozen.orElseGet(progress::snapshot).at();
-    }
-
-    /// Returns the design, ready to simulate; empty if it's invalid.
-    public Optional<CandidateDesign> drawn(ErrorSink mistakes) {
-        if (!rules().takesNotes()) {
-            return new LiteralDrawings(interview, scale).read(progress.drawing, interpretsDrawings(), mistakes);
-        }
-        return understood()
-                .or(() -> UnderstoodDesign.of(progress.drawing, progress.stated, interview, scale, mistakes))
-                .map(design ->
-                        design.design().missing(review().unanswered(design)).missing(progress.unbacked));
-    }
-
-    /// Empty if the drawing is invalid, or the interview ended under earlier rules.
-    public Optional<UnderstoodDesign> understood() {
-        return rules().takesNotes() ? understood(progress.drawing, progress.stated) : Optional.empty();
-    }
-
-    private Optional<UnderstoodDesign> understood(String drawing, StatedRoutes stated) {
-        return understood.computeIfAbsent(
-                List.of(drawing, stated), _ -> UnderstoodDesign.of(drawing, stated, interview, scale, (_, _) -> {}));
-    }
-
-    /// The calls by request type, with only the candidate's own settings. Empty if the drawing is invalid.
-    Optional<Architecture> asMeant() {
-        return rules().takesNotes()
-                ? understood().map(UnderstoodDesign::asMeant)
-                : new LiteralDrawings(interview, scale).asDrawn(progress.drawing);
-    }
-
-    /// Whether another run would simulate a different design than the last one.
-    public boolean hasChangedSinceRun() {
-        Optional<Architecture> then = progress.lastRun
-                .flatMap(run -> understood(run.drawing(), run.stated()))
-                .map(UnderstoodDesign::asMeant);
-        return !then.equals(asMeant());
     }
 
     /// The same interview, as if a model had noted no setting that helps the design.
@@ -310,6 +193,23 @@ public final class DesignSession implements SessionState {
         return plain;
     }
 
+    public CurrentDesign design() {
+        return design;
+    }
+
+    public EstimateSheet sheet() {
+        return new EstimateSheet(this, progress);
+    }
+
+    public DiveResults results() {
+        return new DiveResults(this, progress);
+    }
+
+    /// Whether an estimate has to come from the interview's numbers.
+    boolean needsGroundwork() {
+        return first.groundwork();
+    }
+
     public ReadBack review() {
         return new ReadBack(this, progress);
     }
@@ -328,39 +228,6 @@ public final class DesignSession implements SessionState {
         return (int) discussion.messages().stream()
                 .filter(message -> !message.asks())
                 .count();
-    }
-
-    /// Whether the open deep dive has a fault whose result the candidate hasn't seen.
-    public boolean takesPredictions() {
-        return discussed()
-                .filter(dive -> dive.event().isPresent() && !progress.runs.hasShown(dive))
-                .isPresent();
-    }
-
-    /// The predictions to store with the next run. Only the first one has any.
-    public Map<String, String> predictionsFor(DeepDiveQuestion dive) {
-        return progress.runs.first(dive).isEmpty() ? progress.observations.predicted(dive) : Map.of();
-    }
-
-    /// What a repair has to know about the design, besides its drawing.
-    public List<DesignEvent> eventsForRepair() {
-        List<DesignEvent> copied = new ArrayList<>();
-        understood().ifPresent(design -> {
-            design.routes().forEach((request, steps) -> {
-                if (design.meant().isStated(request)) {
-                    copied.add(new DesignEvent.Walk(new DesignEvent.Route(request, steps)));
-                }
-            });
-            progress.stated.decisions().forEach(each -> copied.add(new DesignEvent.Settle(each)));
-            copied.add(review().confirmation(false));
-        });
-        return copied;
-    }
-
-    public boolean hasDrawn() {
-        return DiagramShapeExtractor.of(progress.drawing)
-                .map(shapes -> !shapes.isEmpty())
-                .orElse(true);
     }
 
     /// The outcomes of the [FinalMeasurement]; empty until the interview has ended.
@@ -449,6 +316,10 @@ public final class DesignSession implements SessionState {
         return discussion.nextProbe(scope(), phase(), alsoCovered, proposed, limit);
     }
 
+    EstimateGate gate() {
+        return gate;
+    }
+
     DesignInterviewer interviewer() {
         return interviewer;
     }
@@ -458,46 +329,9 @@ public final class DesignSession implements SessionState {
         return interview.facts(level).stream()
                 .filter(fact -> isRepair()
                         || progress.asked.contains(fact.id())
-                        || interviewer.told(fact)
+                        || gate.told(fact)
                         || fact.essential() && progress.step != DesignPhase.CLARIFY)
                 .toList();
-    }
-
-    /// The candidate's calculations, by estimate id.
-    public Map<String, String> estimates() {
-        return Collections.unmodifiableMap(progress.estimates);
-    }
-
-    /// The same, with those that are only proposed.
-    Map<String, String> heardEstimates() {
-        var all = new LinkedHashMap<>(progress.estimates);
-        progress.observations.proposedEstimates().forEach(each -> all.put(each.id(), each.calculation()));
-        return all;
-    }
-
-    public boolean hasAllEstimates() {
-        return missingEstimates().isEmpty();
-    }
-
-    /// The estimates that would earn a point, and that the interviewer hasn't heard.
-    List<Estimate> missingEstimates() {
-        return interview.estimates().stream()
-                .filter(each -> interview.counts(each)
-                        && heardEstimates().getOrDefault(each.id(), "").isBlank())
-                .toList();
-    }
-
-    /// An estimate's result, such as `7,083/s`; empty if the calculation has none.
-    public String resultOf(Observation.Estimate heard) {
-        return interview.estimates().stream()
-                .filter(each -> each.id().equals(heard.id()))
-                .flatMap(each ->
-                        EstimateReading.of(heard.calculation(), each, Map.of())
-                                .result(Map.of())
-                                .map(each::words)
-                                .stream())
-                .findFirst()
-                .orElse("");
     }
 
     /// The design without positions, so moving a part doesn't change it.

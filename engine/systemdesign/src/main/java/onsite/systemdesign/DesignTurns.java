@@ -100,7 +100,7 @@ public final class DesignTurns {
         });
         notes.put(
                 "judge",
-                now.hasRun() && !now.hasChangedSinceRun()
+                now.hasRun() && !now.design().hasChangedSinceRun()
                         ? "“work” has what the simulator found. Explaining what it did and why is no help (0), as long as you don't name the fix."
                         : "The current drawing hasn't been checked.");
         return notes;
@@ -111,10 +111,12 @@ public final class DesignTurns {
             return "The program has said their design back, and asks its open questions itself. Just note their answers, and acknowledge a correction."
                     + " Once they agree that it's right, or want to go on, moving on runs the simulation.";
         }
-        if (now.takesPredictions()) {
+        if (now.results().takesPredictions()) {
             return "It runs the simulation. Ask once for any prediction in listenFor that's missing, and move on as soon as they've given them all.";
         }
-        if (now.discussed().filter(dive -> !dive.isGrowth() && now.failed(dive)).isPresent()) {
+        if (now.discussed()
+                .filter(dive -> !dive.isGrowth() && now.results().failed(dive))
+                .isPresent()) {
             return "It runs the simulation again if they've changed the design, in words or on the board, and otherwise opens the next question.";
         }
         return switch (now.step()) {
@@ -146,15 +148,17 @@ public final class DesignTurns {
     private static String work(DesignSession now) {
         List<String> parts = new ArrayList<>(List.of(now.drawing().strip()));
         if (now.hasRun() || now.review().pending().isPresent()) {
-            now.understood().ifPresent(design -> {
+            now.design().understood().ifPresent(design -> {
                 parts.add("How the simulator runs it:\n" + new RouteWording(design, now.scale()).all());
                 design.decisions().forEach(each -> parts.add(each.sentence()));
             });
         }
         now.discussed()
-                .ifPresent(dive -> now.last(dive).ifPresent(run -> {
-                    parts.add("Simulated: " + now.result(dive, run) + " " + now.cause(run));
-                    now.drawn((_, _) -> {})
+                .ifPresent(dive -> now.results().last(dive).ifPresent(run -> {
+                    parts.add("Simulated: " + now.results().result(dive, run) + " "
+                            + now.results().cause(run));
+                    now.design()
+                            .drawn((_, _) -> {})
                             .flatMap(design -> design.limit(run.outcome()))
                             .ifPresent(parts::add);
                 }));

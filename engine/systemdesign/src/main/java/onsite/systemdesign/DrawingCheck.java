@@ -10,10 +10,10 @@ import java.util.Optional;
 public record DrawingCheck(String objection, String limit) {
     /// Takes up to a few seconds.
     public static DrawingCheck of(DesignSession now) {
-        if (now.drawing().isBlank() || !now.hasDrawn()) {
+        if (now.drawing().isBlank() || !now.design().hasDrawn()) {
             return new DrawingCheck("I need to see it drawn first. What does one request pass through?", "");
         }
-        Optional<CandidateDesign> drawn = now.drawn((_, _) -> {});
+        Optional<CandidateDesign> drawn = now.design().drawn((_, _) -> {});
         if (drawn.isEmpty()) {
             return new DrawingCheck("I can't run that drawing yet. Can you fix the error that the board shows?", "");
         }

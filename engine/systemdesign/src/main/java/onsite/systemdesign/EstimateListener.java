@@ -51,7 +51,7 @@ record EstimateListener(DesignSession now) {
 
     /// Empty if the message has no estimate, or comes too late.
     Optional<Heard> hear(CandidateMessage message) {
-        if (now.isRepair() || now.areEstimatesFrozen() || WANTS_HELP.contains(message.act())) {
+        if (now.isRepair() || now.sheet().areEstimatesFrozen() || WANTS_HELP.contains(message.act())) {
             return Optional.empty();
         }
         Optional<Heard> heard = listen(message).map(it -> it.quoting(message.text()));
@@ -63,12 +63,13 @@ record EstimateListener(DesignSession now) {
 
     private boolean isNewEstimate(Heard heard) {
         return heard.estimates().stream()
-                .filter(each -> now.heardEstimates().getOrDefault(each.id(), "").isBlank())
+                .filter(each ->
+                        now.sheet().heardEstimates().getOrDefault(each.id(), "").isBlank())
                 .anyMatch(each -> NumberMention.in(each.calculation()).size() > 1 || isNamed(each));
     }
 
     private boolean isNamed(Observation.Estimate heard) {
-        return now.missingEstimates().stream()
+        return now.sheet().missingEstimates().stream()
                 .anyMatch(each -> each.id().equals(heard.id())
                         && each.timesNamedIn(heard.evidence().quote()) > 0);
     }
@@ -275,7 +276,7 @@ record EstimateListener(DesignSession now) {
     }
 
     private String written(Estimate estimate) {
-        return now.heardEstimates().getOrDefault(estimate.id(), "");
+        return now.sheet().heardEstimates().getOrDefault(estimate.id(), "");
     }
 
     /// Those that share the most words with the text; empty if none shares any.
@@ -323,7 +324,9 @@ record EstimateListener(DesignSession now) {
             return Optional.empty();
         }
         return EstimateGrader.ofTexts(
-                        now.interview(), now.scale(), EstimateReading.calculations(now, now.heardEstimates()))
+                        now.interview(),
+                        now.scale(),
+                        EstimateReading.calculations(now, now.sheet().heardEstimates()))
                 .stream()
                 .filter(grade -> grade.estimate().equals(estimate))
                 .flatMap(grade -> grade.written().stream())

@@ -20,7 +20,8 @@ record FaultWording(DeepDiveQuestion dive, InjectedFault fault) {
             return Optional.empty();
         }
         return dive.event()
-                .flatMap(event -> session.drawn((_, _) -> {})
+                .flatMap(event -> session.design()
+                        .drawn((_, _) -> {})
                         .map(it -> FaultFactory.of(event, it.architecture(), session.interview(), session.scale())))
                 .map(fault -> new FaultWording(dive, fault));
     }

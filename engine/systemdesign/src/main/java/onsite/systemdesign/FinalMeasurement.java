@@ -79,8 +79,9 @@ public final class FinalMeasurement {
     }
 
     private Map<String, SimulationOutcome> simulate(List<Decision> without) {
-        Optional<CandidateDesign> design =
-                (without.isEmpty() ? session : session.without(without, Map.of())).drawn((_, _) -> {});
+        Optional<CandidateDesign> design = (without.isEmpty() ? session : session.without(without, Map.of()))
+                .design()
+                .drawn((_, _) -> {});
         return design.map(it -> known.computeIfAbsent(it, this::simulate)).orElse(Map.of());
     }
 

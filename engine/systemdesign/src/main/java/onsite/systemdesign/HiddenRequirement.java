@@ -3,6 +3,7 @@ package onsite.systemdesign;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import onsite.exercise.interview.Level;
 
 /// A requirement or number that the interviewer reveals only when asked.
@@ -58,5 +59,9 @@ public record HiddenRequirement(
     /// Whether it reveals the budget.
     public boolean isBudget() {
         return requirement().equals(Optional.of(COST));
+    }
+
+    static String answers(List<HiddenRequirement> facts) {
+        return facts.stream().map(HiddenRequirement::answer).collect(Collectors.joining(" "));
     }
 }

@@ -28,7 +28,8 @@ public record Invariant(String name, String ask, String note, Optional<String> d
         if (drawing.isEmpty()) {
             return Optional.empty();
         }
-        return session.asMeant()
+        return session.design()
+                .asMeant()
                 .flatMap(design -> drawing.stream()
                         .flatMap(rule -> rule.find(design).stream())
                         .findFirst())

@@ -21,7 +21,7 @@ public record ModelClaims(DesignSession session) {
 
     /// The settings that may help the design.
     List<Decision> settings() {
-        return session.understood().stream()
+        return session.design().understood().stream()
                 .flatMap(design -> design.meant().stated().decisions().stream()
                         .filter(each -> each.isByModel() && mayHelp(each, design)))
                 .toList();
@@ -57,7 +57,7 @@ public record ModelClaims(DesignSession session) {
     /// The writes without which the design doesn't work, as sentences.
     private List<String> writes() {
         List<String> claims = new ArrayList<>();
-        session.understood().ifPresent(design -> {
+        session.design().understood().ifPresent(design -> {
             for (RequestType type : session.interview().requests()) {
                 design.flow()
                         .essentialWrites(type)

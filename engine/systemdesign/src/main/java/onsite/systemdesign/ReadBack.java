@@ -42,7 +42,7 @@ public final class ReadBack {
     public boolean needsNotes() {
         int explanations = now.countExplanations();
         return explanations > 0
-                && now.understood().isPresent()
+                && now.design().understood().isPresent()
                 && progress.traced
                         .filter(it -> it.drawing().equals(now.drawing()) && it.messages() == explanations)
                         .isEmpty();
@@ -75,11 +75,11 @@ public final class ReadBack {
 
     /// The questions for the simulation that's pending, or else for the one that would come next.
     public List<OpenQuestion> questions() {
-        return questions(pending().orElse(now.takesPredictions() ? Trial.FAULT : Trial.PEAK));
+        return questions(pending().orElse(now.results().takesPredictions() ? Trial.FAULT : Trial.PEAK));
     }
 
     private List<OpenQuestion> questions(Trial trial) {
-        return now.understood().stream()
+        return now.design().understood().stream()
                 .flatMap(design -> {
                     var open = new OpenQuestions(design, now.scale());
                     Stream<OpenQuestion> aboutFault = trial == Trial.FAULT
@@ -114,7 +114,8 @@ public final class ReadBack {
 
     /// Empty if there's no such question or note, or the value doesn't fit it.
     public Optional<Decision> answer(String id, String value, Evidence evidence) {
-        return now.understood()
+        return now.design()
+                .understood()
                 .flatMap(design -> Stream.of(
                                 questions().stream(),
                                 questions(Trial.FAULT).stream(),
@@ -127,10 +128,11 @@ public final class ReadBack {
 
     /// Whether the candidate has to agree to something, or be asked something, before this simulation.
     public boolean isDue(Trial trial) {
-        if (now.understood().isEmpty()) {
+        if (now.design().understood().isEmpty()) {
             return false;
         }
-        boolean hasProposals = !now.observations().proposedEstimates().isEmpty() && !now.areEstimatesFrozen();
+        boolean hasProposals = !now.observations().proposedEstimates().isEmpty()
+                && !now.sheet().areEstimatesFrozen();
         boolean isTrusted = !progress.confirmedRoutes.isEmpty()
                 && progress.traced
                         .filter(it -> it.examined() && it.drawing().equals(now.drawing()))
@@ -141,7 +143,7 @@ public final class ReadBack {
     }
 
     private List<Decision> proposedDecisions() {
-        return now.understood().stream()
+        return now.design().understood().stream()
                 .flatMap(design -> design.decisions().stream())
                 .filter(each -> !each.evidence().counts())
                 .toList();
@@ -150,11 +152,12 @@ public final class ReadBack {
     /// Says back what's new, and then asks.
     public DesignEvent.Review begin(Trial trial) {
         List<String> sentences = new ArrayList<>(List.of(sayBack()));
-        if (!now.areEstimatesFrozen() && !now.isRepair()) {
+        if (!now.sheet().areEstimatesFrozen() && !now.isRepair()) {
             now.observations().proposedEstimates().forEach(each -> sentences.add(readBack(each)));
-            if (progress.confirmedRoutes.isEmpty() && !now.missingEstimates().isEmpty()) {
+            if (progress.confirmedRoutes.isEmpty()
+                    && !now.sheet().missingEstimates().isEmpty()) {
                 sentences.add("If you want to estimate %s, do that before I run it."
-                        .formatted(now.missingEstimates().stream()
+                        .formatted(now.sheet().missingEstimates().stream()
                                 .map(each -> "“" + each.label() + "”")
                                 .collect(Collectors.joining(" or "))));
             }
@@ -169,7 +172,7 @@ public final class ReadBack {
                 .map(Estimate::label)
                 .findFirst()
                 .orElse("");
-        return "I have %s for “%s.”".formatted(now.resultOf(heard), label);
+        return "I have %s for “%s.”".formatted(now.sheet().resultOf(heard), label);
     }
 
     /// The routes and settings that the candidate hasn't gone on with yet; empty if there are none.
@@ -177,7 +180,7 @@ public final class ReadBack {
         List<String> sentences = new ArrayList<>();
         List<String> changed = changedRoutes();
         if (!changed.isEmpty()) {
-            var wording = new RouteWording(now.understood().orElseThrow(), now.scale());
+            var wording = new RouteWording(now.design().understood().orElseThrow(), now.scale());
             sentences.add(progress.confirmedRoutes.isEmpty() ? "Let me say that back." : "Here's what I have now.");
             wording.routes().forEach((requests, words) -> {
                 if (!Collections.disjoint(requests, changed)) {
@@ -193,7 +196,7 @@ public final class ReadBack {
     }
 
     private List<String> changedRoutes() {
-        return now.understood().stream()
+        return now.design().understood().stream()
                 .flatMap(design -> design.routes().entrySet().stream())
                 .filter(route -> !progress.confirmedRoutes.contains(digest(route)))
                 .map(Map.Entry::getKey)
@@ -211,7 +214,7 @@ public final class ReadBack {
     /// @param before the interview before that
     public Reply resume(DesignSession before) {
         List<String> sentences = new ArrayList<>();
-        now.understood().ifPresent(design -> {
+        now.design().understood().ifPresent(design -> {
             Set<String> known = new HashSet<>(before.review().digests());
             design.routes().entrySet().stream()
                     .filter(route -> !known.contains(digest(route)))
@@ -233,7 +236,7 @@ public final class ReadBack {
     }
 
     private List<String> digests() {
-        return now.understood().stream()
+        return now.design().understood().stream()
                 .flatMap(design -> design.routes().entrySet().stream())
                 .map(ReadBack::digest)
                 .toList();
@@ -268,7 +271,8 @@ public final class ReadBack {
 
     /// The part whose size decides the results, if the candidate never gave it.
     Optional<String> unsized() {
-        return now.understood()
+        return now.design()
+                .understood()
                 .flatMap(
                         design -> new OpenQuestions(design, now.scale()).sizes().findFirst())
                 .map(Decision.Subject::part);

@@ -28,7 +28,8 @@ final class ReadTimeMerge {
         boolean isAboutIt = now.interview().deepDives(now.level()).stream()
                 .filter(dive ->
                         dive.event().flatMap(DeepDiveQuestion.Event::unless).isPresent())
-                .filter(dive -> now.last(dive).isEmpty() || now.failed(dive))
+                .filter(dive ->
+                        now.results().last(dive).isEmpty() || now.results().failed(dive))
                 .anyMatch(dive -> now.discussed().filter(dive::equals).isPresent()
                         || (now.step() == DesignPhase.DESIGN
                                 && BIG_ACCOUNTS.matcher(words).find()));

@@ -51,7 +51,7 @@ record RouteRecorder(DesignSession session, DesignProgress progress) {
                 .filter(run -> run.drawing().equals(progress.drawing))
                 .isPresent();
         if (isSameDrawing) {
-            progress.current.filter(session::failed).ifPresent(progress.runs::strike);
+            progress.current.filter(session.results()::failed).ifPresent(progress.runs::strike);
         }
     }
 

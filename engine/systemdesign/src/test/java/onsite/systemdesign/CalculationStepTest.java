@@ -66,7 +66,7 @@ class CalculationStepTest {
     void unitsThatPeopleLeaveOutAreThoseOfTheEstimate(String text) {
         DesignSession now =
                 new Candidate("url-shortener").estimates("storage", text).now();
-        assertThat(now.grades()).filteredOn(EstimateGrader.Grade::close).hasSize(1);
+        assertThat(now.sheet().grades()).filteredOn(EstimateGrader.Grade::close).hasSize(1);
     }
 
     private record Term(String text, double value) {}

@@ -190,7 +190,7 @@ final class Candidate {
     Candidate prepares() {
         asks(String.join(
                 " ", interview.facts().stream().map(HiddenRequirement::id).toList()));
-        now().grades().forEach(grade -> estimates(grade.estimate().id(), grade.calculation()));
+        now().sheet().grades().forEach(grade -> estimates(grade.estimate().id(), grade.calculation()));
         return this;
     }
 
@@ -212,7 +212,8 @@ final class Candidate {
 
     /// @param dive empty for the busiest hour
     Candidate runs(String dive, Map<String, String> predicted) {
-        CandidateDesign drawing = now().drawn((_, sentence) -> {
+        CandidateDesign drawing = now().design()
+                .drawn((_, sentence) -> {
                     throw new AssertionError(sentence);
                 })
                 .orElseThrow();

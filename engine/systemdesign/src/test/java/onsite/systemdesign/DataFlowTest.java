@@ -47,7 +47,13 @@ class DataFlowTest {
             """;
 
     private static Optional<String> problem(Candidate candidate) {
-        return candidate.now().drawn((_, _) -> {}).orElseThrow().broken().map(RequestPathRequirement::hint);
+        return candidate
+                .now()
+                .design()
+                .drawn((_, _) -> {})
+                .orElseThrow()
+                .broken()
+                .map(RequestPathRequirement::hint);
     }
 
     @Test
@@ -124,7 +130,7 @@ class DataFlowTest {
                         {'routes': {'suggest': [{'from': 'Clients', 'to': 'Suggest API', 'reads': ['prefixes']}],
                           'background': [{'from': 'Builder workers', 'to': 'Logs bucket', 'reads': ['logs'], 'given': true},
                             {'from': 'Builder workers', 'to': 'Suggest API', 'writes': ['prefixes']}]}}""");
-        CandidateDesign design = candidate.now().drawn((_, _) -> {}).orElseThrow();
+        CandidateDesign design = candidate.now().design().drawn((_, _) -> {}).orElseThrow();
         assertThat(design.unmet())
                 .extracting(RequestPathRequirement::says)
                 .doesNotContain("People get suggestions while they type");
@@ -146,7 +152,7 @@ class DataFlowTest {
                         {'routes': {'change': [{'from': 'API', 'to': 'Catalog DB', 'writes': ['product']}],
                           'background': [{'from': 'Job', 'to': 'Catalog DB', 'reads': ['product'], 'everySeconds': {'value': %d, 'quote': 'now and then'}},
                             {'from': 'Job', 'to': 'Search index', 'writes': ['product']}]}}""".formatted(seconds));
-        assertThat(candidate.now().drawn((_, _) -> {}).orElseThrow().unmet().stream()
+        assertThat(candidate.now().design().drawn((_, _) -> {}).orElseThrow().unmet().stream()
                         .noneMatch(need -> need.says().equals("A product change reaches the index")))
                 .isEqualTo(isInTime);
     }
@@ -191,7 +197,13 @@ class DataFlowTest {
                                 "API > Stripe",
                                 "API > Write queue > Workers > Postgres > Read replicas")
                         .text());
-        assertThat(candidate.now().drawn((_, _) -> {}).orElseThrow().broken().map(RequestPathRequirement::says))
+        assertThat(candidate
+                        .now()
+                        .design()
+                        .drawn((_, _) -> {})
+                        .orElseThrow()
+                        .broken()
+                        .map(RequestPathRequirement::says))
                 .contains("A booking waits until the database has reserved its nights");
     }
 }

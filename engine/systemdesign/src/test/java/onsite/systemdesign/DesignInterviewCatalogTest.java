@@ -142,7 +142,7 @@ class DesignInterviewCatalogTest {
                 .next();
         Candidate candidate = new Candidate(interview, "").prepares();
 
-        assertThat(candidate.now().didGroundwork()).isTrue();
+        assertThat(candidate.now().sheet().didGroundwork()).isTrue();
         assertThat(candidate.ends().points()).isEqualTo(2);
     }
 }

@@ -90,7 +90,7 @@ class DesignSessionTest {
                 candidate.now().interview(),
                 events.map(event -> new TimedEvent<>(event, Instant.EPOCH)).toList());
         assertThat(now.step()).isEqualTo(DesignPhase.DESIGN);
-        assertThat(now.didGroundwork()).isTrue();
+        assertThat(now.sheet().didGroundwork()).isTrue();
     }
 
     @Test

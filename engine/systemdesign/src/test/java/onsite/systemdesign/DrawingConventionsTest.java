@@ -61,8 +61,8 @@ class DrawingConventionsTest {
                 .draws(drawing)
                 .now();
 
-        assertThat(earlier.drawn((_, _) -> {}).orElseThrow().broken()).isPresent();
-        assertThat(current.drawn((_, _) -> {}).orElseThrow().broken()).isEmpty();
+        assertThat(earlier.design().drawn((_, _) -> {}).orElseThrow().broken()).isPresent();
+        assertThat(current.design().drawn((_, _) -> {}).orElseThrow().broken()).isEmpty();
     }
 
     @ParameterizedTest

@@ -19,8 +19,8 @@ class EstimateFollowUpTest {
         assertThat(candidate.dictates(STORAGE)).isEqualTo("Do you mean 220 TB or 660 TB?");
         assertThat(candidate.dictates(LOAD)).endsWith("I still need “Storage for 5 years.”");
         assertThat(candidate.dictates("220 TB before replication.")).startsWith("I have 220 TB for “Storage");
-        assertThat(candidate.now().estimates().get("storage")).contains("120 GB");
-        assertThat(candidate.now().didGroundwork()).isTrue();
+        assertThat(candidate.now().sheet().estimates().get("storage")).contains("120 GB");
+        assertThat(candidate.now().sheet().didGroundwork()).isTrue();
     }
 
     @ParameterizedTest
@@ -36,7 +36,7 @@ class EstimateFollowUpTest {
     void aShortReplyPicksOneResult(String reply, String terabytes) {
         assertThat(candidate.dictates(STORAGE)).startsWith("Do you mean");
         assertThat(candidate.dictates(reply)).startsWith("I have " + terabytes + " TB for “Storage");
-        assertThat(candidate.now().estimates().get("storage")).contains("120 GB");
+        assertThat(candidate.now().sheet().estimates().get("storage")).contains("120 GB");
     }
 
     @ParameterizedTest

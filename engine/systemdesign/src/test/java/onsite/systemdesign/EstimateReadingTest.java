@@ -143,10 +143,10 @@ class EstimateReadingTest {
     @Test
     void theCandidateSettlesWhatWasUnclear() {
         assertThat(candidate.dictates(RATE + ", or maybe 900 TPS")).isEqualTo("Do you mean 500/s or 900/s?");
-        assertThat(candidate.now().estimates()).isEmpty();
+        assertThat(candidate.now().sheet().estimates()).isEmpty();
         assertThat(candidate.dictates("500")).startsWith("I have 500/s for “Requests at peak.”");
         assertThat(candidate.dictates("That's only the payments.")).contains("moved it to “Payments at peak.”");
-        assertThat(candidate.now().estimates()).containsEntry("requests", "");
+        assertThat(candidate.now().sheet().estimates()).containsEntry("requests", "");
     }
 
     @Test
@@ -171,7 +171,8 @@ class EstimateReadingTest {
     @Test
     void takingBackAMessageTakesBackItsEstimate() {
         assertThat(candidate.dictates(RATE)).startsWith("I have 500/s");
-        assertThat(candidate.does(new DesignEvent.Withdraw()).now().estimates()).isEmpty();
+        assertThat(candidate.does(new DesignEvent.Withdraw()).now().sheet().estimates())
+                .isEmpty();
     }
 
     @Test

@@ -151,6 +151,7 @@ class MarksTest {
 
         assertThat(candidate
                         .now()
+                        .results()
                         .failed(candidate.now().interview().dive("cleared").orElseThrow()))
                 .isTrue();
         assertThat(candidate.ends().headline()).startsWith("Your design survived the two faults that count.");
@@ -242,13 +243,14 @@ class MarksTest {
                 .draws("components: {web: {kind: service, machines: 40}}")
                 .runs("growth", Map.of())
                 .now();
-        SimulationOutcome run = now.last(now.interview().dive("growth").orElseThrow())
+        SimulationOutcome run = now.results()
+                .last(now.interview().dive("growth").orElseThrow())
                 .orElseThrow()
                 .outcome();
         double one = ComponentKind.SERVICE.slots()
                 / now.interview().speeds().service(ComponentKind.SERVICE).mean();
         assertThat(run.capacity()).isCloseTo(40 * one, withinPercentage(1));
-        assertThat(now.drawn((_, _) -> {}).orElseThrow().limit(run))
+        assertThat(now.design().drawn((_, _) -> {}).orElseThrow().limit(run))
                 .contains(
                         "In this system, one machine of Web serves %s/s. It has 40, and every request reaches it once."
                                 .formatted(Quantity.of(one)));

@@ -36,7 +36,7 @@ class ObservationsTest {
     }
 
     private static boolean earnsLoad(Candidate candidate) {
-        return candidate.now().groundwork().hasLoad();
+        return candidate.now().sheet().groundwork().hasLoad();
     }
 
     @Test
@@ -99,7 +99,7 @@ class ObservationsTest {
         assertThat(earnsLoad(early.estimates(load(early), "100M / 86400 * 10"))).isTrue();
 
         Candidate late = clicks().draws(SOUND).runs("", Map.of());
-        assertThat(late.estimates(load(late), "100M / 86400 * 10").now().estimates())
+        assertThat(late.estimates(load(late), "100M / 86400 * 10").now().sheet().estimates())
                 .isEmpty();
     }
 
@@ -128,7 +128,7 @@ class ObservationsTest {
         DeepDiveQuestion dive = candidate.now().current().orElseThrow();
         assertThat(candidate.talks("I'd expect 5% to fail, and a p99 of 40 ms."))
                 .endsWith("Shall I run it?");
-        Map<String, String> predicted = candidate.now().predictionsFor(dive);
+        Map<String, String> predicted = candidate.now().results().predictionsFor(dive);
         assertThat(predicted).containsOnlyKeys("errors", "latency");
 
         candidate
@@ -161,7 +161,7 @@ class ObservationsTest {
     }
 
     private static List<String> sizes(Candidate candidate) {
-        return candidate.now().understood().orElseThrow().decisions().stream()
+        return candidate.now().design().understood().orElseThrow().decisions().stream()
                 .map(Decision::value)
                 .toList();
     }

@@ -55,7 +55,7 @@ class ReadBackTest {
     }
 
     private static List<String> stops(Candidate candidate, String request) {
-        return candidate.now().understood().orElseThrow().routes().getOrDefault(request, List.of()).stream()
+        return candidate.now().design().understood().orElseThrow().routes().getOrDefault(request, List.of()).stream()
                 .map(RouteStep::to)
                 .toList();
     }
@@ -75,7 +75,7 @@ class ReadBackTest {
     @Test
     void anActorIsAClientAndAProcessorBehindAGatewayIsAService() {
         Candidate candidate = drawing(clicks().with("Advertiser > Analytics Service"));
-        UnderstoodDesign design = candidate.now().understood().orElseThrow();
+        UnderstoodDesign design = candidate.now().design().understood().orElseThrow();
         assertThat(design.parts()).doesNotContain("Advertiser");
         assertThat(design.design().architecture().component(PROCESSOR).kind()).contains(ComponentKind.SERVICE);
         assertThat(design.design().unmet()).isEmpty();
@@ -108,7 +108,8 @@ class ReadBackTest {
     void aBatchJobIsInNoRequestsPath() {
         Candidate candidate = drawing(labeled());
         var wording = new RouteWording(
-                candidate.now().understood().orElseThrow(), candidate.now().scale());
+                candidate.now().design().understood().orElseThrow(),
+                candidate.now().scale());
         assertThat(wording.routes().values()).noneMatch(route -> route.contains("Spark"));
         assertThat(wording.remarks())
                 .anyMatch(remark -> remark.contains("background") && remark.contains("Spark reconciliation"));
@@ -120,12 +121,12 @@ class ReadBackTest {
         assertThat(silent.now().review().questions())
                 .extracting(OpenQuestion::ask)
                 .contains("What does Click Processor do if Redis dedup doesn't answer?");
-        assertThat(silent.runs("dead-cache", Map.of()).now().failed(deadCache(silent)))
+        assertThat(silent.runs("dead-cache", Map.of()).now().results().failed(deadCache(silent)))
                 .isTrue();
         assertThat(silent.now().fitted(deadCache(silent)).strong()).contains("carry on without the cache");
 
         Candidate said = atDeadCache(drawing(labeled()).says(WORDS).isTraced(NOTES.formatted(FAILS_OPEN)));
-        assertThat(said.runs("dead-cache", Map.of()).now().failed(deadCache(said)))
+        assertThat(said.runs("dead-cache", Map.of()).now().results().failed(deadCache(said)))
                 .isFalse();
     }
 
@@ -149,16 +150,16 @@ class ReadBackTest {
         Candidate overlooked = atDeadCache(drawing(labeled()).says(WORDS).isTraced(NOTES.formatted("")))
                 .runs("dead-cache", Map.of());
         overlooked.says("But I told you.").isTraced(NOTES.formatted(FAILS_OPEN));
-        assertThat(overlooked.now().last(deadCache(overlooked))).isEmpty();
-        assertThat(overlooked.now().takesPredictions()).isFalse();
+        assertThat(overlooked.now().results().last(deadCache(overlooked))).isEmpty();
+        assertThat(overlooked.now().results().takesPredictions()).isFalse();
 
         Candidate fixed = atDeadCache(drawing(labeled())
                         .says(WORDS.replace("fail open", "shrug"))
                         .isTraced(NOTES.formatted("")))
                 .runs("dead-cache", Map.of());
         fixed.says("Then we fail open.").isTraced(NOTES.formatted(FAILS_OPEN));
-        assertThat(fixed.now().failed(deadCache(fixed))).isTrue();
-        assertThat(fixed.now().hasChangedSinceRun()).isTrue();
+        assertThat(fixed.now().results().failed(deadCache(fixed))).isTrue();
+        assertThat(fixed.now().design().hasChangedSinceRun()).isTrue();
     }
 
     @Test
@@ -176,7 +177,7 @@ class ReadBackTest {
     void aSettingWithAnInventedQuoteIsDropped() {
         Candidate candidate =
                 drawing(labeled()).says("Flink rolls up before writing.").isTraced(NOTES.formatted(FAILS_OPEN));
-        assertThat(candidate.now().understood().orElseThrow().decisions())
+        assertThat(candidate.now().design().understood().orElseThrow().decisions())
                 .extracting(it -> it.subject().name())
                 .containsExactly(Decision.Name.BATCHED);
     }
@@ -212,7 +213,7 @@ class ReadBackTest {
         String notes = NOTES.formatted(FAILS_OPEN).replace("'reads': ['counts']", "'reads': ['counts']" + stray);
         Candidate candidate = finished(drawing(labeled()).says(WORDS).isTraced(notes));
 
-        assertThat(candidate.now().understood().orElseThrow().decisions())
+        assertThat(candidate.now().design().understood().orElseThrow().decisions())
                 .anyMatch(each -> each.sentence().contains("retries"));
         assertThat(DesignAnswers.of(candidate.now()))
                 .map(answer -> answer.notes().getOrDefault("said", ""))
@@ -236,7 +237,14 @@ class ReadBackTest {
 
         Map<String, String> room = Map.of("Origin shield", "40", "S3", "40 times");
         candidate.reviews(Trial.FAULT, room).reviews(Trial.FAULT, room).runs(emptied.id(), Map.of());
-        assertThat(candidate.now().last(emptied).orElseThrow().outcome().busy().get("Origin shield"))
+        assertThat(candidate
+                        .now()
+                        .results()
+                        .last(emptied)
+                        .orElseThrow()
+                        .outcome()
+                        .busy()
+                        .get("Origin shield"))
                 .isLessThan(0.9);
     }
 

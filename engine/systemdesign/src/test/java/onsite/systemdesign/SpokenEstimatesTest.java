@@ -64,7 +64,7 @@ class SpokenEstimatesTest {
                     .conversing()
                     .estimates(id, text)
                     .now();
-            assertThat(now.groundwork().derived().contains(id))
+            assertThat(now.sheet().groundwork().derived().contains(id))
                     .as("%s: %s", line, calculation)
                     .isEqualTo("worked".equals(row.getString(4)));
         }
@@ -100,8 +100,12 @@ class SpokenEstimatesTest {
     @Test
     void everyFormulaOfOursStillCountsWhereWordsAreRead() {
         for (DesignInterview interview : Candidate.ALL.interviews().values()) {
-            RequiredEstimates work =
-                    new Candidate(interview, "").conversing().prepares().now().groundwork();
+            RequiredEstimates work = new Candidate(interview, "")
+                    .conversing()
+                    .prepares()
+                    .now()
+                    .sheet()
+                    .groundwork();
             assertThat(work.counted()).as(interview.slug().text()).allMatch(work::earns);
         }
     }
@@ -111,6 +115,6 @@ class SpokenEstimatesTest {
         DesignSession now = new Candidate("payment-processing", "")
                 .estimates("storage", "50 EB")
                 .now();
-        assertThat(now.grades().getLast().written().orElseThrow()).hasToString("50 TB");
+        assertThat(now.sheet().grades().getLast().written().orElseThrow()).hasToString("50 TB");
     }
 }

@@ -75,8 +75,9 @@ class UncalculatedEstimateDetectorTest {
     void anEstimateHasToComeFromTheInterviewsNumbers(
             String system, String numbers, String id, String text, boolean derived) {
         var candidate = new Candidate(system, numbers).estimates(id, text.replace("; ", "\n"));
-        assertThat(candidate.now().grades()).anyMatch(grade -> grade.written().isPresent());
-        assertThat(candidate.now().groundwork().derived().contains(id)).isEqualTo(derived);
+        assertThat(candidate.now().sheet().grades())
+                .anyMatch(grade -> grade.written().isPresent());
+        assertThat(candidate.now().sheet().groundwork().derived().contains(id)).isEqualTo(derived);
     }
 
     @Test
@@ -85,9 +86,10 @@ class UncalculatedEstimateDetectorTest {
                 .estimates("feeds", "700")
                 .estimates("requests", "feeds * 1.02")
                 .estimates("bandwidth", "700 * 20 KB");
-        assertThat(candidate.now().groundwork().derived()).isEmpty();
+        assertThat(candidate.now().sheet().groundwork().derived()).isEmpty();
         candidate.estimates("feeds", "3M * 10 / 86400 * 2");
-        assertThat(candidate.now().groundwork().derived()).containsExactlyInAnyOrder("feeds", "requests", "bandwidth");
+        assertThat(candidate.now().sheet().groundwork().derived())
+                .containsExactlyInAnyOrder("feeds", "requests", "bandwidth");
     }
 
     @Tag("long")
@@ -105,6 +107,7 @@ class UncalculatedEstimateDetectorTest {
             RequiredEstimates work = new Candidate(system, ScaleRandomizer.text(scale))
                     .prepares()
                     .now()
+                    .sheet()
                     .groundwork();
             assertThat(work.counted()).allMatch(work::earns);
         }

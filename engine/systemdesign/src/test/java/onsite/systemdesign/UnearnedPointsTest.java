@@ -71,7 +71,7 @@ class UnearnedPointsTest {
         DeepDiveQuestion dive = limiter.now().interview().dive("unknown-keys").orElseThrow();
         limiter.runs(dive.id(), Map.of("latency", "900"));
         assertThat(limiter.heard()).startsWith("That run doesn't count");
-        assertThat(limiter.goes(DesignPhase.DESIGN).now().last(dive)).isEmpty();
+        assertThat(limiter.goes(DesignPhase.DESIGN).now().results().last(dive)).isEmpty();
         limiter.draws(LIMITER.formatted(", {to: db, wait: false}")).runs(dive.id(), Map.of("latency", "9"));
         assertThat(limiter.now().runs().first(dive).orElseThrow().predicted()).containsEntry("latency", "9");
     }
@@ -79,7 +79,7 @@ class UnearnedPointsTest {
     @Test
     void suggestionsHaveToComeFromSomewhere() {
         var search = new Candidate("search-engine").draws("components: {web: {kind: service, machines: 2}}");
-        assertThat(search.now().drawn((_, _) -> {}).orElseThrow().unmet())
+        assertThat(search.now().design().drawn((_, _) -> {}).orElseThrow().unmet())
                 .extracting(RequestPathRequirement::says)
                 .contains("People get suggestions while they type");
     }

@@ -108,6 +108,7 @@ class WalkthroughQuizTest {
     void aCacheAndItsDatabaseAreNoPlanForCelebrities() {
         Candidate candidate = new Candidate("news-feed").prepares().draws(STOCK);
         DesignSession now = candidate.runs("celebrity", Map.of()).now();
-        assertThat(now.failed(now.interview().dive("celebrity").orElseThrow())).isTrue();
+        assertThat(now.results().failed(now.interview().dive("celebrity").orElseThrow()))
+                .isTrue();
     }
 }

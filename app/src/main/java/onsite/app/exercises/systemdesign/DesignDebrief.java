@@ -208,7 +208,9 @@ public record DesignDebrief(
 
     private static boolean needsRepair(DesignSession over, DesignScorecard marks) {
         if (!marks.works()) {
-            return over.hasDrawn() && over.didGroundwork() && over.walkthrough().isPassed();
+            return over.design().hasDrawn()
+                    && over.sheet().didGroundwork()
+                    && over.walkthrough().isPassed();
         }
         return marks.rows().stream()
                 .anyMatch(
@@ -221,7 +223,7 @@ public record DesignDebrief(
         marks.rows().forEach(row -> rows.add(scoreRow(row)));
         String rest = over.walkthrough().size() == 0
                 ? "Only your estimates count until you have a design that works"
-                        + (over.didGroundwork() ? "." : ", and the math behind it.")
+                        + (over.sheet().didGroundwork() ? "." : ", and the math behind it.")
                 : "Only your estimates count until you have a design that works, the math behind it, and an explanation.";
         String why = marks.works() || over.isRepair() || over.isRehearsal() ? marks.withheld() : rest;
         int noted = new ModelClaims(over).points();

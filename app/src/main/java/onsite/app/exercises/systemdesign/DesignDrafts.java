@@ -94,7 +94,8 @@ record DesignDrafts(Session<DesignEvent, DesignSession> session) {
 
     private void estimate(String id, String text) {
         Session<DesignEvent, DesignSession> latest = session.reloaded();
-        if (!latest.state().isOver() && !text.equals(latest.state().estimates().getOrDefault(id, ""))) {
+        if (!latest.state().isOver()
+                && !text.equals(latest.state().sheet().estimates().getOrDefault(id, ""))) {
             latest.append(new DesignEvent.Estimate(id, text));
         }
     }
@@ -124,7 +125,7 @@ record DesignDrafts(Session<DesignEvent, DesignSession> session) {
             DesignSession latest = session.reloaded().state();
             for (var estimate : latest.interview().estimates()) {
                 DraftKey.OfText key = key(ESTIMATE + estimate.id());
-                String text = latest.estimates().getOrDefault(estimate.id(), "");
+                String text = latest.sheet().estimates().getOrDefault(estimate.id(), "");
                 String drafted = journal()
                         .drafts()
                         .find(key)

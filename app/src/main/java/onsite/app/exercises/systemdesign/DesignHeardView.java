@@ -36,7 +36,7 @@ public record DesignHeardView(DesignSession now) {
 
     /// The estimates that count once the candidate confirms them.
     public List<Note> proposals() {
-        if (now.areEstimatesFrozen()) {
+        if (now.sheet().areEstimatesFrozen()) {
             return List.of();
         }
         List<Note> notes = new ArrayList<>();
@@ -48,7 +48,7 @@ public record DesignHeardView(DesignSession now) {
                     .ifPresent(heard -> notes.add(new Note(
                             estimate.id(),
                             estimate.label(),
-                            now.resultOf(heard),
+                            now.sheet().resultOf(heard),
                             heard.evidence().quote())));
         }
         return notes;
@@ -61,7 +61,7 @@ public record DesignHeardView(DesignSession now) {
             when heard.evidence().counts() ->
                 now.interview().estimates().stream()
                         .filter(each -> each.id().equals(heard.id()))
-                        .map(each -> each.label() + ": " + now.resultOf(heard))
+                        .map(each -> each.label() + ": " + now.sheet().resultOf(heard))
                         .findFirst();
             case DesignEvent.Observe(Observation.Description heard) ->
                 descriptions().stream()
@@ -90,7 +90,7 @@ public record DesignHeardView(DesignSession now) {
 
     public List<Route> routes() {
         List<Route> routes = new ArrayList<>();
-        now.understood().ifPresent(design -> {
+        now.design().understood().ifPresent(design -> {
             for (RequestType type : now.interview().requests()) {
                 List<RouteStep> steps = new ArrayList<>(design.editable(type.id()));
                 List<List<String>> pairs = steps.stream()
@@ -116,17 +116,18 @@ public record DesignHeardView(DesignSession now) {
     }
 
     public List<String> parts() {
-        return now.understood().map(UnderstoodDesign::parts).orElse(List.of());
+        return now.design().understood().map(UnderstoodDesign::parts).orElse(List.of());
     }
 
     public List<String> remarks() {
-        return now.understood()
+        return now.design()
+                .understood()
                 .map(design -> new RouteWording(design, now.scale()).remarks())
                 .orElse(List.of());
     }
 
     public List<Setting> settings() {
-        return now.understood().stream()
+        return now.design().understood().stream()
                 .flatMap(design -> design.decisions().stream()
                         .map(each -> new Setting(
                                 each.sentence(), each.evidence().quote(), OpenQuestion.about(each.subject(), design))))
@@ -142,7 +143,7 @@ public record DesignHeardView(DesignSession now) {
                     .filter(heard ->
                             heard.evidence().counts() && !heard.calculation().isEmpty())
                     .ifPresent(heard -> notes.add(new Subject.Heard(
-                            estimate.label() + ": " + now.resultOf(heard),
+                            estimate.label() + ": " + now.sheet().resultOf(heard),
                             heard.evidence().quote())));
         }
         descriptions().forEach(note -> notes.add(new Subject.Heard(note.name() + ": " + note.words(), note.quote())));

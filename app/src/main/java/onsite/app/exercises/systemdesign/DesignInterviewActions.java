@@ -187,7 +187,7 @@ record DesignInterviewActions(AppContext app, SerialTaskRunner simulations) {
         var repair = session.store()
                 .begin(
                         app.newId(),
-                        Stream.concat(Stream.of(begin), over.eventsForRepair().stream())
+                        Stream.concat(Stream.of(begin), over.design().eventsForRepair().stream())
                                 .toList());
         context.redirect(repair.address(), HttpStatus.SEE_OTHER);
     }

@@ -75,7 +75,11 @@ record DesignMessageRoutes(AppContext app, SerialTaskRunner simulations) {
         if (movesOn) {
             trials.moveOn(session);
         }
-        if (!session.reloaded().state().estimates().equals(before.state().estimates())) {
+        if (!session.reloaded()
+                .state()
+                .sheet()
+                .estimates()
+                .equals(before.state().sheet().estimates())) {
             new DesignDrafts(before).followEstimates();
         }
     }

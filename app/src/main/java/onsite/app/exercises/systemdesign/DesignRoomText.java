@@ -113,7 +113,7 @@ record DesignRoomText(DesignRoomView room) {
                         .filter(dive -> dive.result().isPresent())
                         .map(dive -> "The candidate can run this again: " + dive.ask())
                         .orElse(""),
-                room.now().hasDrawn()
+                room.now().design().hasDrawn()
                         ? "Before the first run, pass your own notes on the candidate's words to the action `trace`, in the field notes. Otherwise, the routes above are guessed from the arrows. "
                                 + RouteRequest.rules()
                         : "",

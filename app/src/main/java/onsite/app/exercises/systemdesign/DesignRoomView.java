@@ -142,7 +142,7 @@ public record DesignRoomView(
                         dive,
                         now().scale().fill(now().fitted(dive).ask()),
                         now().isAnswered(dive),
-                        now().last(dive).map(run -> new SimulationResultView(dive, run, now()))));
+                        now().results().last(dive).map(run -> new SimulationResultView(dive, run, now()))));
     }
 
     public DesignHeardView heard() {
@@ -176,8 +176,8 @@ public record DesignRoomView(
         Map<String, Quantity> names = new HashMap<>();
         List<Sum> sums = new ArrayList<>();
         for (Estimate estimate : now().interview().estimates()) {
-            String text = now().estimates().getOrDefault(estimate.id(), "");
-            List<CalculationStep> steps = now().steps(estimate, names);
+            String text = now().sheet().estimates().getOrDefault(estimate.id(), "");
+            List<CalculationStep> steps = now().sheet().steps(estimate, names);
             Optional<Quantity> result =
                     steps.isEmpty() ? Optional.empty() : steps.getLast().result();
             result.ifPresent(it -> names.put(estimate.id(), estimate.inUnit(it)));

@@ -49,7 +49,8 @@ record DesignTrials(AppContext app, SerialTaskRunner simulations, boolean waits)
         }
         switch (now.step()) {
             case CLARIFY ->
-                session.append(new DesignEvent.Go(now.hasAllEstimates() ? DesignPhase.DESIGN : DesignPhase.ESTIMATE));
+                session.append(
+                        new DesignEvent.Go(now.sheet().hasAllEstimates() ? DesignPhase.DESIGN : DesignPhase.ESTIMATE));
             case ESTIMATE -> session.append(new DesignEvent.Go(DesignPhase.DESIGN));
             case DESIGN, DEEP_DIVE, WRAP_UP -> leaveQuestion(session);
         }
@@ -58,14 +59,16 @@ record DesignTrials(AppContext app, SerialTaskRunner simulations, boolean waits)
     private void leaveQuestion(Session<DesignEvent, DesignSession> before) {
         boolean failed = before.state()
                 .discussed()
-                .filter(dive -> !dive.isGrowth() && before.state().failed(dive))
+                .filter(dive -> !dive.isGrowth() && before.state().results().failed(dive))
                 .isPresent();
         Session<DesignEvent, DesignSession> session = failed ? withNotes(before) : before;
         DesignSession now = session.state();
         boolean isUntried = now.discussed()
-                .filter(dive -> dive.event().isPresent() && now.last(dive).isEmpty())
+                .filter(dive ->
+                        dive.event().isPresent() && now.results().last(dive).isEmpty())
                 .isPresent();
-        if (now.understood().isPresent() && (isUntried || (failed && now.hasChangedSinceRun()))) {
+        if (now.design().understood().isPresent()
+                && (isUntried || (failed && now.design().hasChangedSinceRun()))) {
             start(session, Trial.FAULT);
         } else if (now.step() == DesignPhase.DESIGN) {
             start(session, Trial.PEAK);
@@ -130,7 +133,7 @@ record DesignTrials(AppContext app, SerialTaskRunner simulations, boolean waits)
     /// An invalid drawing stays where it is, with its errors. Without any, the questions go on.
     private Session<DesignEvent, DesignSession> runPeak(Session<DesignEvent, DesignSession> session) {
         var onward = new DesignEvent.Go(DesignPhase.DEEP_DIVE);
-        if (!session.state().hasDrawn()) {
+        if (!session.state().design().hasDrawn()) {
             return session.append(onward);
         }
         return run(session, Optional.empty()).map(ran -> ran.append(onward)).orElseGet(() -> cannotRun(session));
@@ -154,12 +157,13 @@ record DesignTrials(AppContext app, SerialTaskRunner simulations, boolean waits)
     private Optional<Session<DesignEvent, DesignSession>> run(
             Session<DesignEvent, DesignSession> session, Optional<DeepDiveQuestion> dive) {
         DesignSession now = session.state();
-        return now.drawn((_, _) -> {}).map(drawing -> {
+        return now.design().drawn((_, _) -> {}).map(drawing -> {
             var simulator = new DesignSimulator(now.interview(), now.scale(), drawing);
             SimulationOutcome outcome =
                     simulations.inTurn(() -> dive.map(simulator::run).orElseGet(simulator::peak));
             String unmet = now.isRepair() ? drawing.hint(dive) : drawing.question(dive);
-            Map<String, String> predicted = dive.map(now::predictionsFor).orElse(Map.of());
+            Map<String, String> predicted =
+                    dive.map(now.results()::predictionsFor).orElse(Map.of());
             return withNewTalk(session)
                     .append(new DesignEvent.Run(dive.map(DeepDiveQuestion::id).orElse(""), outcome, unmet, predicted));
         });

@@ -43,13 +43,14 @@ public record DiagramEditorView(
 
     static DiagramEditorView of(DesignSession now, String at) {
         var mistakes = new ArrayList<String>();
-        Optional<CandidateDesign> drawing = now.drawn((line, sentence) -> mistakes.add(mistake(line, sentence)));
+        Optional<CandidateDesign> drawing =
+                now.design().drawn((line, sentence) -> mistakes.add(mistake(line, sentence)));
         return new DiagramEditorView(
                 now,
                 DiagramShapeExtractor.of(now.drawing()).orElse(List.of()),
                 at,
                 drawing,
-                now.hasDrawn() ? firstFew(mistakes) : List.of());
+                now.design().hasDrawn() ? firstFew(mistakes) : List.of());
     }
 
     static String mistake(int line, String sentence) {

@@ -57,6 +57,7 @@ final class ObservationRoutes {
     /// Each step has the fields `from`, `to` and `does`. `reply` counts the steps that the client waits for.
     private static void walk(Context context, Session<DesignEvent, DesignSession> session) {
         UnderstoodDesign design = session.state()
+                .design()
                 .understood()
                 .orElseThrow(() -> Refusals.invalid(
                         "Nothing to walk through", "Draw your design first, and fix any errors that the board shows."));

@@ -23,19 +23,22 @@ public record SimulationResultView(DeepDiveQuestion dive, DiveRun run, DesignSes
 
     /// `good`, `bad`, or empty if there was no objective to meet.
     public String tone() {
-        return dive.isGrowth() ? "" : now.failed(dive, run) ? "bad" : "good";
+        return dive.isGrowth() ? "" : now.results().failed(dive, run) ? "bad" : "good";
     }
 
     public String headline() {
         if (dive.isGrowth()) {
             return "Bottleneck: " + MetricFormat.label(run.outcome().bottleneck());
         }
-        return !run.unmet().isEmpty() ? "Something is missing" : now.failed(dive, run) ? "Objective missed" : "It held";
+        return !run.unmet().isEmpty()
+                ? "Something is missing"
+                : now.results().failed(dive, run) ? "Objective missed" : "It held";
     }
 
     public String summary() {
         if (dive.isGrowth()) {
-            return now.drawn((_, _) -> {})
+            return now.design()
+                    .drawn((_, _) -> {})
                     .flatMap(it -> it.limit(run.outcome()))
                     .orElse("It maxes out at "
                             + MetricFormat.count(run.outcome().capacity()) + " requests a second.");

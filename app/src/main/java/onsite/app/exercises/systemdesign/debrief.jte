@@ -46,7 +46,7 @@
       content = @`@template.exercises.systemdesign.practice(address = view.address(), quiz = practice)`)@endif
   @endif
   @template.platform.rounds.fold(title = "The math behind each estimate", content = @`
-    <ul class="plain-list">@for(var grade : view.over().grades())<li><b>${grade.estimate().label()}:</b> ${grade.calculation()}</li>@endfor</ul>`)
+    <ul class="plain-list">@for(var grade : view.over().sheet().grades())<li><b>${grade.estimate().label()}:</b> ${grade.calculation()}</li>@endfor</ul>`)
   @if(!view.hidesAnswers())
   @template.platform.rounds.fold(title = "A design that holds up, for " + view.referenceCost() + " a month", content = @`
     @template.platform.drawing.canvas(canvas = view.referencePicture())

@@ -2,7 +2,7 @@
 @param onsite.app.exercises.systemdesign.DesignRoomView view
 !{var now = view.now();}
 !{var dive = view.dive().get();}
-!{boolean predicts = dive.dive().event().isPresent() && dive.result().isEmpty() && now.takesPredictions();}
+!{boolean predicts = dive.dive().event().isPresent() && dive.result().isEmpty() && now.results().takesPredictions();}
 <div class="diving" id="${dive.dive().event().isEmpty() ? "asked" : null}">
   @if(dive.result().isPresent())
   @template.exercises.systemdesign.result(result = dive.result().get())

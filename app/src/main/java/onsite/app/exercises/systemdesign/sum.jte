@@ -3,9 +3,9 @@
 <form method="post" action="${view.address()}/estimate">
   <input type="hidden" name="id" value="${sum.id()}">
   <label for="calc-${sum.id()}">${sum.label()}</label>
-  <textarea id="calc-${sum.id()}" name="text" rows="${Math.max(1, sum.steps().size())}" spellcheck="false" readonly="${view.now().areEstimatesFrozen()}" autocomplete="off"
+  <textarea id="calc-${sum.id()}" name="text" rows="${Math.max(1, sum.steps().size())}" spellcheck="false" readonly="${view.now().sheet().areEstimatesFrozen()}" autocomplete="off"
       data-drafted data-updates="sum-${sum.id()} talk-log">${sum.text()}</textarea>
-  <output id="sum-${sum.id()}" data-text="${sum.text()}" data-frozen="${view.now().areEstimatesFrozen()}" for="calc-${sum.id()}">
+  <output id="sum-${sum.id()}" data-text="${sum.text()}" data-frozen="${view.now().sheet().areEstimatesFrozen()}" for="calc-${sum.id()}">
     @if(!sum.result().isEmpty())<strong>${sum.result()}</strong>@endif
     @if(!sum.quote().isEmpty())<q>${sum.quote()}</q>@endif
     @for(var step : sum.steps())
