@@ -37,12 +37,12 @@ import onsite.interviewer.WorkCheck;
 import onsite.interviewer.WorkMessage;
 import onsite.interviewer.WorkPolicy;
 import onsite.localmodels.questions.QuestionMatcher;
-import onsite.systemdesign.DesignEvent;
 import onsite.systemdesign.DesignInterview;
 import onsite.systemdesign.DesignInterviewCatalog;
-import onsite.systemdesign.DesignPolicy;
-import onsite.systemdesign.DesignSession;
-import onsite.systemdesign.DrawingCheck;
+import onsite.systemdesign.conversation.DesignPolicy;
+import onsite.systemdesign.conversation.DrawingCheck;
+import onsite.systemdesign.session.DesignEvent;
+import onsite.systemdesign.session.DesignSession;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 

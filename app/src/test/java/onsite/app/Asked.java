@@ -19,8 +19,8 @@ import onsite.exercise.Slug;
 import onsite.localmodels.questions.KeywordMatcher;
 import onsite.localmodels.questions.StatementSentenceAnswers;
 import onsite.systemdesign.DesignInterviewCatalog;
-import onsite.systemdesign.DesignMessageMatcher;
 import onsite.systemdesign.HiddenRequirement;
+import onsite.systemdesign.conversation.DesignMessageMatcher;
 
 /// A question in somebody's own words, and what answers it.
 ///

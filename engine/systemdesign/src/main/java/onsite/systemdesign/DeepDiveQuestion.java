@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import onsite.exercise.KebabCaseEnum;
 import onsite.exercise.interview.Level;
+import onsite.systemdesign.estimates.UnitCalculator;
 
 /// A question about a failure or load scenario. The candidate predicts the effect, then simulates it.
 ///
@@ -60,7 +61,7 @@ public record DeepDiveQuestion(
         }
 
         /// The phrase that precedes the value in a sentence, such as "an error rate of".
-        String noun() {
+        public String noun() {
             return noun;
         }
 
@@ -69,7 +70,7 @@ public record DeepDiveQuestion(
         }
     }
 
-    /// An event to inject into the simulation. [InjectedFault] applies it to a design.
+    /// An event to inject into the simulation. `InjectedFault` applies it to a design.
     ///
     /// @param at ignored: runs are as short as possible
     /// @param component a component of the reference design; other designs are matched by its kind
@@ -101,12 +102,12 @@ public record DeepDiveQuestion(
             Optional<String> lasts,
             Optional<String> done) {
         /// Seconds.
-        double duration() {
+        public double duration() {
             return lasts.map(Event::seconds).orElse(Double.POSITIVE_INFINITY);
         }
 
         /// Seconds that a design gets to catch up after a fault that ends.
-        double recovery() {
+        public double recovery() {
             return Math.max(duration(), done.map(Event::seconds).orElse(0.0));
         }
 
@@ -143,8 +144,8 @@ public record DeepDiveQuestion(
 
     /// Rewords the dead-cache question for a design without a cache.
     ///
-    /// @param part the name of the component that fails instead; see [FallbackFaultTarget]
-    DeepDiveQuestion withoutCache(String part) {
+    /// @param part the name of the component that fails instead; see `FallbackFaultTarget`
+    public DeepDiveQuestion withoutCache(String part) {
         return new DeepDiveQuestion(
                 id,
                 levels,
@@ -159,7 +160,8 @@ public record DeepDiveQuestion(
                 "Without a cache, %s has to handle every request with one fewer machine.".formatted(part));
     }
 
-    DeepDiveQuestion reworded(String question, Optional<String> followUp, Optional<String> title, String answer) {
+    public DeepDiveQuestion reworded(
+            String question, Optional<String> followUp, Optional<String> title, String answer) {
         return new DeepDiveQuestion(
                 id, levels, question, when, after, predict, event, replies, followUp, title, answer);
     }
@@ -169,7 +171,7 @@ public record DeepDiveQuestion(
         return predict.stream().anyMatch(each -> each.measure() == measure);
     }
 
-    String happened() {
+    public String happened() {
         return when.orElse("we tried “" + id.replace('-', ' ') + "”");
     }
 }

@@ -7,6 +7,9 @@ import java.util.Optional;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.Level;
 import onsite.simulation.design.Architecture;
+import onsite.systemdesign.estimates.Estimate;
+import onsite.systemdesign.estimates.Quantity;
+import onsite.systemdesign.estimates.UnitCalculator;
 
 /// One system design question, with everything the interviewer needs to run it.
 ///
@@ -80,7 +83,7 @@ public record DesignInterview(
                 .orElseThrow();
     }
 
-    ScaleParameters fullScale(Level level) {
+    public ScaleParameters fullScale(Level level) {
         return Optional.ofNullable(fullScale.getOrDefault(level, fullScale.get(Level.SENIOR)))
                 .orElseThrow();
     }
@@ -145,7 +148,7 @@ public record DesignInterview(
     }
 
     /// Evaluates a formula over the scale parameters and the estimates.
-    double value(String formula, ScaleParameters numbers) {
+    public double value(String formula, ScaleParameters numbers) {
         Map<String, Quantity> names = numbers.names();
         estimates.forEach(each -> names.put(each.id(), each.calculated(each.formula(), names)));
         return UnitCalculator.calculate(formula, names).inBaseUnits();

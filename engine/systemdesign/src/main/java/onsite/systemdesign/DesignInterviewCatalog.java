@@ -25,6 +25,9 @@ import onsite.exercise.Slug;
 import onsite.exercise.interview.Level;
 import onsite.simulation.design.ArchitectureFile;
 import onsite.systemdesign.DesignInterview.Sample;
+import onsite.systemdesign.estimates.Estimate;
+import onsite.systemdesign.estimates.Quantity;
+import onsite.systemdesign.estimates.UnitCalculator;
 
 /// The design interviews loaded from a content folder, with diagnostics for the invalid ones.
 ///

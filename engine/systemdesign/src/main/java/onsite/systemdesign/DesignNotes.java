@@ -25,7 +25,7 @@ public record DesignNotes(
     private static final String NOTE = "{note}";
 
     /// For a design without a cache, which gets another question: see [DeepDiveQuestion#withoutCache].
-    static final Map<String, String> LOST_MACHINE = Map.of(
+    public static final Map<String, String> LOST_MACHINE = Map.of(
             "effect",
             "the part's other machines have to take over its requests, and if there are none, those requests fail",
             "fix",

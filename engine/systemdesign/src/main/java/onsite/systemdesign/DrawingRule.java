@@ -10,6 +10,7 @@ import onsite.simulation.design.Call;
 import onsite.simulation.design.Component;
 import onsite.simulation.design.ComponentKind;
 import onsite.simulation.design.OfferedLoad;
+import onsite.systemdesign.faults.CandidateDesign;
 
 /// Finds a risk to an [Invariant] that no run would show. It only states what's drawn: the interviewer asks about
 /// it, and a reader judges the reply.
@@ -34,7 +35,7 @@ public record DrawingRule(Check check, String of, Optional<Integer> seconds) {
         FULL_TIMEOUT
     }
 
-    /// @param design after [CallsByRequestType#split]
+    /// @param design after `CallsByRequestType.split`
     /// @return a clause that describes the risk
     Optional<String> find(Architecture design) {
         OfferedLoad load = OfferedLoad.of(design, of);

@@ -22,9 +22,9 @@ public record HiddenRequirement(
         String confirmed,
         Optional<String> missed,
         Optional<Consequence> shows) {
-    static final String PEAK = "peak";
-    static final String SPEED = "speed";
-    static final String COST = "cost";
+    public static final String PEAK = "peak";
+    public static final String SPEED = "speed";
+    public static final String COST = "cost";
 
     /// The consequence of not asking for a fact. One field is present.
     ///
@@ -46,7 +46,7 @@ public record HiddenRequirement(
     }
 
     /// Returns the requirement that this fact reveals: `PEAK`, `SPEED`, `COST`, or the id of a deep dive.
-    Optional<String> requirement() {
+    public Optional<String> requirement() {
         return shows.flatMap(it -> it.dive()
                 .or(() -> it.slip().map(_ -> PEAK))
                 .or(() -> it.objective().map(measure -> switch (measure) {
@@ -61,7 +61,7 @@ public record HiddenRequirement(
         return requirement().equals(Optional.of(COST));
     }
 
-    static String answers(List<HiddenRequirement> facts) {
+    public static String answers(List<HiddenRequirement> facts) {
         return facts.stream().map(HiddenRequirement::answer).collect(Collectors.joining(" "));
     }
 }

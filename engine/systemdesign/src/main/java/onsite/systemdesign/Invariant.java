@@ -2,6 +2,7 @@ package onsite.systemdesign;
 
 import java.util.List;
 import java.util.Optional;
+import onsite.systemdesign.session.DesignSession;
 
 /// Something that must never happen in a system. A yes needs the candidate's words to rule it out.
 ///
@@ -11,20 +12,20 @@ import java.util.Optional;
 /// @param dive the id of a deep dive that asks the same thing
 /// @param drawing the rules that find a way for it to happen in a drawing
 public record Invariant(String name, String ask, String note, Optional<String> dive, List<DrawingRule> drawing) {
-    static final String TOPIC = "invariant ";
-    static final String LAG = "Replica lag";
+    public static final String TOPIC = "invariant ";
+    public static final String LAG = "Replica lag";
 
     public Invariant {
         drawing = List.copyOf(drawing);
     }
 
     /// Files the candidate's messages about it, like the id of a deep dive.
-    String topic() {
+    public String topic() {
         return TOPIC + name;
     }
 
     /// A sentence about what puts it at risk in the current drawing.
-    Optional<String> risk(DesignSession session) {
+    public Optional<String> risk(DesignSession session) {
         if (drawing.isEmpty()) {
             return Optional.empty();
         }
@@ -43,7 +44,7 @@ public record Invariant(String name, String ask, String note, Optional<String> d
     }
 
     /// Any design that reads from a replica gets this question, although some staleness may be fine.
-    static Invariant aboutLagOf(String replica) {
+    public static Invariant aboutLagOf(String replica) {
         return new Invariant(
                 LAG,
                 "%s runs behind its primary. Somebody reads from it right after a write. What do they see?"

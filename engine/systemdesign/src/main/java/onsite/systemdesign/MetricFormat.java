@@ -3,6 +3,9 @@ package onsite.systemdesign;
 import java.util.Locale;
 import java.util.Map;
 import onsite.exercise.text.HumanFormat;
+import onsite.systemdesign.estimates.Quantity;
+import onsite.systemdesign.faults.CandidateDesign;
+import onsite.systemdesign.faults.SimulationOutcome;
 
 /// Formats a simulation's metrics for display.
 public final class MetricFormat {

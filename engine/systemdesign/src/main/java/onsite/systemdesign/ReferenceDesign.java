@@ -7,6 +7,10 @@ import java.util.Map;
 import onsite.simulation.design.Architecture;
 import onsite.simulation.design.Component;
 import onsite.simulation.design.OfferedLoad;
+import onsite.systemdesign.drawing.DiagramEditor;
+import onsite.systemdesign.faults.CandidateDesign;
+import onsite.systemdesign.faults.FaultFactory;
+import onsite.systemdesign.faults.TrafficBursts;
 
 /// An interview's reference design, with machine counts sized for its numbers.
 public record ReferenceDesign(String text, CandidateDesign drawing) {
@@ -39,7 +43,7 @@ public record ReferenceDesign(String text, CandidateDesign drawing) {
     }
 
     /// The design at peak, and during each fault that it has to be sized for.
-    static List<Architecture> states(Architecture design, DesignInterview interview, ScaleParameters scale) {
+    public static List<Architecture> states(Architecture design, DesignInterview interview, ScaleParameters scale) {
         List<Architecture> states = new ArrayList<>(List.of(design));
         // During a fault that ends and has a deadline of its own, work may pile up.
         for (DeepDiveQuestion dive : interview.faults()) {
@@ -55,7 +59,7 @@ public record ReferenceDesign(String text, CandidateDesign drawing) {
         return states;
     }
 
-    static int needed(Component part, List<Architecture> states, List<OfferedLoad> demands) {
+    public static int needed(Component part, List<Architecture> states, List<OfferedLoad> demands) {
         double worst = 0;
         for (int i = 0; i < states.size(); i++) {
             // A fault can slow the part down, or replace it with a router that takes no time.
@@ -68,7 +72,7 @@ public record ReferenceDesign(String text, CandidateDesign drawing) {
     }
 
     /// Returns the minimum machine count: two, unless a requirement needs more.
-    static int least(Component part, DesignInterview interview, ScaleParameters scale) {
+    public static int least(Component part, DesignInterview interview, ScaleParameters scale) {
         return interview.needs().stream()
                 .filter(need ->
                         RequestPathRequirement.kinds(need.path().getLast()).contains(CandidateDesign.kind(part)))
@@ -77,7 +81,7 @@ public record ReferenceDesign(String text, CandidateDesign drawing) {
                 .reduce(2, Math::max);
     }
 
-    static CandidateDesign read(String text, DesignInterview interview, ScaleParameters scale) {
+    public static CandidateDesign read(String text, DesignInterview interview, ScaleParameters scale) {
         return CandidateDesign.read(text, interview, scale, (line, sentence) -> {
                     throw new IllegalStateException(
                             "a design of " + interview.slug() + ", line " + line + ": " + sentence);

@@ -31,8 +31,8 @@ public record RequestPathRequirement(
         Optional<String> costs,
         Optional<String> missing,
         String hint) {
-    static final String PEAK = "peak";
-    static final String ONCE = "Nothing takes effect twice";
+    public static final String PEAK = "peak";
+    public static final String ONCE = "Nothing takes effect twice";
 
     public enum Timing implements KebabCaseEnum {
         /// Synchronous and required: the request fails without it.
@@ -52,7 +52,7 @@ public record RequestPathRequirement(
     }
 
     /// The implicit requirement that nothing takes effect twice, for a design that misses it.
-    static RequestPathRequirement once(String fault, String missing, String hint) {
+    public static RequestPathRequirement once(String fault, String missing, String hint) {
         Optional<String> none = Optional.empty();
         return new RequestPathRequirement(
                 ONCE,
@@ -73,7 +73,7 @@ public record RequestPathRequirement(
     }
 
     /// @param words such as `database or storage`
-    static Set<ComponentKind> kinds(String words) {
+    public static Set<ComponentKind> kinds(String words) {
         Set<ComponentKind> kinds = EnumSet.noneOf(ComponentKind.class);
         Stream.of(words.split(" or ", -1)).map(RequestPathRequirement::kind).forEach(kinds::add);
         if (kinds.contains(ComponentKind.SERVICE)) {
@@ -89,7 +89,7 @@ public record RequestPathRequirement(
     }
 
     /// A requirement that follows from a design's own data, for a design that misses it.
-    static RequestPathRequirement vital(String says, String missing, String hint) {
+    public static RequestPathRequirement vital(String says, String missing, String hint) {
         Optional<String> none = Optional.empty();
         return new RequestPathRequirement(
                 says, List.of(), Timing.LATER, none, none, Optional.empty(), none, none, Optional.of(missing), hint);

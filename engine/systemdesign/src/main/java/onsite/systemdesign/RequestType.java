@@ -16,7 +16,7 @@ public record RequestType(
     }
 
     /// Whether a requirement has its client wait for a store.
-    boolean needsToWait() {
+    public boolean needsToWait() {
         return writes
                 && needs.stream()
                         .anyMatch(need -> need.timing() == RequestPathRequirement.Timing.STORED
@@ -24,7 +24,7 @@ public record RequestType(
     }
 
     /// Whether no design works that answers it before it's stored. An interview may leave that to one of its faults.
-    boolean mustBeStored() {
+    public boolean mustBeStored() {
         return needsToWait()
                 && needs.stream()
                         .noneMatch(need -> !need.isVital() && need.timing() == RequestPathRequirement.Timing.WAITS);

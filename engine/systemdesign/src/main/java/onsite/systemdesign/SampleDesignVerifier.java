@@ -7,6 +7,9 @@ import java.util.Optional;
 import java.util.TreeSet;
 import onsite.exercise.interview.Level;
 import onsite.systemdesign.DesignInterview.Sample;
+import onsite.systemdesign.faults.CandidateDesign;
+import onsite.systemdesign.faults.DesignSimulator;
+import onsite.systemdesign.faults.SimulationOutcome;
 
 /// Content check: simulates an interview's sample designs. The reference must earn every measured point at any scale,
 /// and each flawed design must fail only its own deep dive.
@@ -28,7 +31,7 @@ public final class SampleDesignVerifier {
         return complaints(interview, scales);
     }
 
-    static List<String> complaints(DesignInterview interview, List<ScaleParameters> scales) {
+    public static List<String> complaints(DesignInterview interview, List<ScaleParameters> scales) {
         var proof = new SampleDesignVerifier(interview);
         scales.forEach(proof::reference);
         interview.flawed().forEach(proof::flawed);

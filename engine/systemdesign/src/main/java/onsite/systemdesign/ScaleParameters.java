@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import onsite.systemdesign.estimates.Quantity;
 
 /// The size parameters of an interview's system.
 ///
@@ -17,14 +18,14 @@ public record ScaleParameters(Map<String, Double> values) {
     }
 
     /// Returns a copy with some values replaced.
-    ScaleParameters with(Map<String, Double> changed) {
+    public ScaleParameters with(Map<String, Double> changed) {
         var all = new HashMap<>(values);
         all.putAll(changed);
         return new ScaleParameters(all);
     }
 
-    /// Returns the values as [UnitCalculator] variables.
-    Map<String, Quantity> names() {
+    /// Returns the values as `UnitCalculator` variables.
+    public Map<String, Quantity> names() {
         var names = new HashMap<String, Quantity>();
         values.forEach((name, value) -> names.put(name, Quantity.of(value)));
         return names;

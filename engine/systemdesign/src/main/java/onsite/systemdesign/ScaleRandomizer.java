@@ -49,7 +49,7 @@ public final class ScaleRandomizer {
     }
 
     /// Every scale that an interview of this level can have, the smallest first.
-    static List<ScaleParameters> all(DesignInterview interview, Level level) {
+    public static List<ScaleParameters> all(DesignInterview interview, Level level) {
         return unpriced(interview, level, interview.fullScale(level)).stream()
                 .map(each -> priced(interview, each))
                 .toList();
@@ -94,7 +94,7 @@ public final class ScaleRandomizer {
     }
 
     /// Parses a serialized scale, skipping malformed entries.
-    static Map<String, Double> read(String text) {
+    public static Map<String, Double> read(String text) {
         return Stream.of(text.split(" "))
                 .filter(word -> word.matches("[a-z-]+=\\d{1,15}(\\.\\d+)?"))
                 .map(word -> word.split("=", 2))

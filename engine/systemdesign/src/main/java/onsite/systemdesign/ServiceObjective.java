@@ -2,6 +2,7 @@ package onsite.systemdesign;
 
 import java.util.Optional;
 import onsite.exercise.KebabCaseEnum;
+import onsite.systemdesign.estimates.UnitCalculator;
 
 /// A service-level objective, such as "99% of feeds load in under 500 ms".
 ///

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import onsite.systemdesign.session.DesignEvent;
 
 /// Multiple-choice questions about how the design works, and the candidate's answers.
 ///
@@ -40,7 +41,7 @@ public final class WalkthroughQuiz {
     /// @param isRight as graded at the time, so that rewording a question doesn't change old results
     public record Answer(Question question, String text, boolean isRight) {}
 
-    WalkthroughQuiz(List<Question> questions, long seed) {
+    public WalkthroughQuiz(List<Question> questions, long seed) {
         this.questions = List.copyOf(questions);
         this.seed = seed;
     }
@@ -59,7 +60,7 @@ public final class WalkthroughQuiz {
     }
 
     /// Only the first answer to a question counts.
-    Optional<Answer> hear(DesignEvent.Choose choice) {
+    public Optional<Answer> hear(DesignEvent.Choose choice) {
         Optional<Answer> answer = open().filter(it -> it.id().equals(choice.id()))
                 .map(it -> new Answer(it, choice.text(), choice.right()));
         answer.ifPresent(it -> answers.put(it.question().id(), it));
@@ -79,7 +80,7 @@ public final class WalkthroughQuiz {
     }
 
     /// Returns the pass mark: two thirds. With six questions of four choices, guessing passes once in 27 times.
-    int needed() {
+    public int needed() {
         return Math.ceilDiv(2 * size(), 3);
     }
 
@@ -88,7 +89,7 @@ public final class WalkthroughQuiz {
         return right() >= needed();
     }
 
-    boolean isStrong() {
+    public boolean isStrong() {
         return right() >= size() - 1;
     }
 }

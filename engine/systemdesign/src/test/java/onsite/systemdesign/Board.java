@@ -1,17 +1,21 @@
 package onsite.systemdesign;
 
 import onsite.simulation.design.ComponentKind;
-/// Draws as the whiteboard does: by name, and with no settings.
+import onsite.systemdesign.drawing.DiagramEditor;
+import onsite.systemdesign.drawing.DiagramShapeExtractor;
+import onsite.systemdesign.drawing.PartSettings;
+import onsite.systemdesign.drawing.PartType;
 
-final class Board {
+/// Draws as the whiteboard does: by name, and with no settings.
+public final class Board {
     private String text = "";
 
     /// @param chains such as `Gateway > API > DB`
-    static Board of(String... chains) {
+    public static Board of(String... chains) {
         return new Board().with(chains);
     }
 
-    Board with(String... chains) {
+    public Board with(String... chains) {
         for (String chain : chains) {
             String previous = "";
             for (String name : chain.split(" > ", -1)) {
@@ -27,17 +31,17 @@ final class Board {
         return this;
     }
 
-    Board setting(String from, String to, String key, String value) {
+    public Board setting(String from, String to, String key, String value) {
         text = DiagramEditor.setCall(text, from, to, key, value);
         return this;
     }
 
-    Board sized(String part, int machines) {
+    public Board sized(String part, int machines) {
         text = new PartSettings(true).set(text, part, "machines", String.valueOf(machines));
         return this;
     }
 
-    String text() {
+    public String text() {
         return text;
     }
 }

@@ -25,12 +25,26 @@ import onsite.localmodels.models.ModelStore;
 import onsite.localmodels.questions.QuestionMatcher;
 import onsite.rubrics.Turn;
 import onsite.systemdesign.compat.MatchedMessage;
+import onsite.systemdesign.conversation.DesignMessage;
+import onsite.systemdesign.conversation.DesignPolicy;
+import onsite.systemdesign.conversation.DesignTurns;
+import onsite.systemdesign.conversation.DrawingCheck;
+import onsite.systemdesign.conversation.EstimateListener;
+import onsite.systemdesign.faults.CandidateDesign;
+import onsite.systemdesign.faults.DesignSimulator;
+import onsite.systemdesign.faults.SimulationOutcome;
+import onsite.systemdesign.grading.DesignScorecard;
+import onsite.systemdesign.grading.FinalMeasurement;
+import onsite.systemdesign.routes.OpenQuestion;
+import onsite.systemdesign.session.DesignEvent;
+import onsite.systemdesign.session.DesignPhase;
+import onsite.systemdesign.session.DesignSession;
 
 /// Goes through an interview as the pages do, with real runs.
-final class Candidate {
+public final class Candidate {
     private static final Map<String, String> USUAL_SCALES = new ConcurrentHashMap<>();
 
-    static final DesignInterviewCatalog ALL = DesignInterviewCatalog.read(Path.of("../../content"));
+    public static final DesignInterviewCatalog ALL = DesignInterviewCatalog.read(Path.of("../../content"));
 
     private static final QuestionMatcher KEYWORDS = new QuestionMatcher(new ModelStore(Path.of("target/no-models")));
 
@@ -39,11 +53,11 @@ final class Candidate {
     private Instant now = Instant.EPOCH;
 
     /// @param numbers those that differ from a senior's own
-    Candidate(String design, String numbers) {
+    public Candidate(String design, String numbers) {
         this(interview(design), numbers);
     }
 
-    Candidate(DesignInterview interview, String numbers) {
+    public Candidate(DesignInterview interview, String numbers) {
         this.interview = interview;
         does(new DesignEvent.Begin(
                 interview.slug().text(),
@@ -61,7 +75,7 @@ final class Candidate {
     }
 
     /// With a senior's own numbers, and the budget that they get.
-    Candidate(String design) {
+    public Candidate(String design) {
         this(design, USUAL_SCALES.computeIfAbsent(design, _ -> ScaleRandomizer.text(usual(interview(design)))));
     }
 
@@ -93,11 +107,11 @@ final class Candidate {
         return does(new DesignEvent.Choose(open.id(), text, right));
     }
 
-    static DesignInterview interview(String design) {
+    public static DesignInterview interview(String design) {
         return Objects.requireNonNull(ALL.interviews().get(new Slug(design)));
     }
 
-    static ScaleParameters usual(DesignInterview interview) {
+    public static ScaleParameters usual(DesignInterview interview) {
         double load = interview.load(interview.scale(Level.SENIOR));
         return ScaleRandomizer.ofSamples(interview).stream()
                 .filter(each -> interview.load(each) == load)
@@ -105,26 +119,26 @@ final class Candidate {
                 .orElseThrow();
     }
 
-    DesignSession now() {
+    public DesignSession now() {
         return new DesignSession(interview, acts);
     }
 
-    Candidate at(int minute) {
+    public Candidate at(int minute) {
         now = Instant.EPOCH.plusSeconds(60L * minute);
         return this;
     }
 
-    Candidate does(DesignEvent event) {
+    public Candidate does(DesignEvent event) {
         acts.add(new TimedEvent<>(event, now));
         return this;
     }
 
-    Candidate says(String text) {
+    public Candidate says(String text) {
         return takesTurn(text, "explain", TurnLoop.Model.NONE);
     }
 
     /// Returns the interviewer's own words.
-    String talks(String text) {
+    public String talks(String text) {
         TurnResult turn = turn(text, "", TurnLoop.Model.NONE);
         DesignEvent.of(turn, now()).forEach(this::does);
         return turn.reply().words();
@@ -148,7 +162,7 @@ final class Candidate {
     }
 
     /// Returns the reply; empty if the words have no estimate.
-    String dictates(String text) {
+    public String dictates(String text) {
         Optional<EstimateListener.Heard> heard = new EstimateListener(now()).hear(CandidateMessage.of(text));
         heard.ifPresent(it -> {
             does(new DesignEvent.Talk(text, true, List.of(), it.reply(), ""));
@@ -158,36 +172,36 @@ final class Candidate {
     }
 
     /// A message of an earlier version.
-    static DesignEvent.Say matched(
+    public static DesignEvent.Say matched(
             String text, Optional<MatchedMessage.Purpose> intent, List<String> maybe, String reply) {
         return new DesignEvent.Say(
                 new MatchedMessage(text, List.of(), maybe, reply, intent, "", false, false, List.of(), "", ""));
     }
 
     /// Says something to an interviewer whose model replies with this JSON, in which `'` stands for `"`.
-    Candidate tells(String text, String reply) {
+    public Candidate tells(String text, String reply) {
         TurnLoop.Model model = request -> new TurnDecision(
                 DesignTurns.withLaterDives(request.get(), now()).check(reply.replace('\'', '"')), "tiny", "");
         return takesTurn(text, "explain", model);
     }
 
-    Candidate skips(int dives) {
+    public Candidate skips(int dives) {
         IntStream.range(0, dives).forEach(_ -> does(new DesignEvent.Next()));
         return this;
     }
 
-    Candidate asks(String facts) {
+    public Candidate asks(String facts) {
         List<String> ids = facts.isEmpty() ? List.of() : List.of(facts.split(" "));
         Reply reply = Reply.of(Move.ANSWER, "").withFacts(ids).withAnswer(DesignMessage.answers(now(), ids));
         return does(new DesignEvent.Talk("?", false, List.of(), reply, ""));
     }
 
-    Candidate estimates(String id, String text) {
+    public Candidate estimates(String id, String text) {
         return does(new DesignEvent.Estimate(id, text));
     }
 
     /// Asks for every fact, and gets every estimate right.
-    Candidate prepares() {
+    public Candidate prepares() {
         asks(String.join(
                 " ", interview.facts().stream().map(HiddenRequirement::id).toList()));
         now().sheet().grades().forEach(grade -> estimates(grade.estimate().id(), grade.calculation()));
@@ -195,23 +209,23 @@ final class Candidate {
     }
 
     /// Moves on to the drawing, however often the interviewer asks for another look.
-    Candidate insists() {
+    public Candidate insists() {
         while (now().step().compareTo(DesignPhase.DESIGN) < 0) {
             goes(DesignPhase.DESIGN);
         }
         return this;
     }
 
-    Candidate goes(DesignPhase step) {
+    public Candidate goes(DesignPhase step) {
         return does(new DesignEvent.Go(step));
     }
 
-    Candidate draws(String text) {
+    public Candidate draws(String text) {
         return does(new DesignEvent.Draw(text));
     }
 
     /// @param dive empty for the busiest hour
-    Candidate runs(String dive, Map<String, String> predicted) {
+    public Candidate runs(String dive, Map<String, String> predicted) {
         CandidateDesign drawing = now().design()
                 .drawn((_, sentence) -> {
                     throw new AssertionError(sentence);
@@ -224,24 +238,24 @@ final class Candidate {
     }
 
     /// Expects nothing to happen in either fault.
-    Candidate runsFaults() {
+    public Candidate runsFaults() {
         interview.faults().forEach(dive -> runs(dive.id(), Map.of("errors", "0", "latency", "30", "freshness", "1")));
         return this;
     }
 
-    DesignScorecard ends() {
+    public DesignScorecard ends() {
         return DesignScorecard.of(
                 does(FinalMeasurement.of(now())).does(new DesignEvent.End("")).now());
     }
 
     /// Has a model that passed its exam take these notes on the design. In the JSON, `'` stands for `"`.
-    Candidate isTraced(String reply) {
+    public Candidate isTraced(String reply) {
         return does(new DesignEvent.Trace(
                 now().review().request().check(reply.replace('\'', '"')).orElseThrow(), Evidence.Source.NOTED));
     }
 
     /// Like [#tells], with a model that has passed its exam.
-    Candidate isHeard(String text, String notes) {
+    public Candidate isHeard(String text, String notes) {
         String reply =
                 "{'say': 'Okay.', 'help': 0, 'heard': [%s]}".formatted(notes).replace('\'', '"');
         return takesTurn(
@@ -249,7 +263,7 @@ final class Candidate {
     }
 
     /// Hears the design said back, answers the questions that have one of these parts, and goes on.
-    Candidate reviews(DesignEvent.Trial trial, Map<String, String> answers) {
+    public Candidate reviews(DesignEvent.Trial trial, Map<String, String> answers) {
         does(now().review().begin(trial));
         for (OpenQuestion question : now().review().questions()) {
             Optional.ofNullable(answers.get(question.subject().part()))
@@ -259,12 +273,12 @@ final class Candidate {
         return does(now().review().confirmation(true));
     }
 
-    String heard() {
+    public String heard() {
         return now().lines().getLast().words();
     }
 
     /// Under today's rules.
-    Candidate conversing() {
+    public Candidate conversing() {
         var first = (DesignEvent.Begin) acts.removeFirst().event();
         return does(new DesignEvent.Begin(
                 first.design(), first.level(), first.numbers(), "", true, List.of(), "", "", "", true, true, true));

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.exercise.interview.Level;
+import onsite.systemdesign.estimates.Estimate;
+import onsite.systemdesign.faults.CandidateDesign;
+import onsite.systemdesign.grading.MarksTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,7 +43,7 @@ class ScaleRandomizerTest {
                 .isEqualTo(drawn);
     }
 
-    /// The runs with these numbers are in [DesignSimulatorTest].
+    /// The runs with these numbers are in `DesignSimulatorTest`.
     @Tag("long")
     @ParameterizedTest
     @MethodSource("systems")

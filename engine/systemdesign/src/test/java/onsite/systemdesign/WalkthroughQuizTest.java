@@ -6,6 +6,10 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import onsite.exercise.interview.Grade;
 import onsite.systemdesign.WalkthroughQuiz.Question;
+import onsite.systemdesign.grading.DesignScorecard;
+import onsite.systemdesign.session.DesignEvent;
+import onsite.systemdesign.session.DesignPhase;
+import onsite.systemdesign.session.DesignSession;
 import org.junit.jupiter.api.Test;
 
 class WalkthroughQuizTest {

@@ -25,19 +25,19 @@ import onsite.exercise.ExerciseId;
 import onsite.exercise.Slug;
 import onsite.exercise.text.HumanFormat;
 import onsite.systemdesign.DeepDiveQuestion;
-import onsite.systemdesign.DesignEvent;
 import onsite.systemdesign.DesignInterview;
-import onsite.systemdesign.DesignScorecard;
-import onsite.systemdesign.DesignScorecard.Flaw;
-import onsite.systemdesign.DesignScorecard.Topic;
-import onsite.systemdesign.DesignSession;
-import onsite.systemdesign.DesignTranscript;
-import onsite.systemdesign.DrawingAnnotations;
 import onsite.systemdesign.MetricFormat;
-import onsite.systemdesign.ModelClaims;
 import onsite.systemdesign.ReferenceDesign;
-import onsite.systemdesign.SimulationOutcome;
 import onsite.systemdesign.WalkthroughQuiz;
+import onsite.systemdesign.drawing.DrawingAnnotations;
+import onsite.systemdesign.faults.SimulationOutcome;
+import onsite.systemdesign.grading.DesignScorecard;
+import onsite.systemdesign.grading.DesignScorecard.Flaw;
+import onsite.systemdesign.grading.DesignScorecard.Topic;
+import onsite.systemdesign.grading.ModelClaims;
+import onsite.systemdesign.session.DesignEvent;
+import onsite.systemdesign.session.DesignSession;
+import onsite.systemdesign.session.DesignTranscript;
 
 /// The view model of a design interview's debrief.
 ///

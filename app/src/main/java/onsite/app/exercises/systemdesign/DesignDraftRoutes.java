@@ -13,8 +13,8 @@ import onsite.app.platform.store.DraftKey;
 import onsite.app.platform.submissions.DraftRequestHandler;
 import onsite.app.platform.web.RequestBody;
 import onsite.app.platform.whiteboard.DiagramFormEdits;
-import onsite.systemdesign.DesignEvent;
-import onsite.systemdesign.DesignSession;
+import onsite.systemdesign.session.DesignEvent;
+import onsite.systemdesign.session.DesignSession;
 
 /// Routes that save and load [DesignDrafts], and that apply the whiteboard's edits.
 record DesignDraftRoutes(AppContext app, SessionRunner<DesignEvent, DesignSession> runner) {

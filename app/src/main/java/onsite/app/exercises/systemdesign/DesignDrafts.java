@@ -13,8 +13,8 @@ import onsite.app.platform.store.Journal;
 import onsite.app.platform.store.SubmissionId;
 import onsite.app.platform.web.PageDraft;
 import onsite.coach.session.TimedEvent;
-import onsite.systemdesign.DesignEvent;
-import onsite.systemdesign.DesignSession;
+import onsite.systemdesign.session.DesignEvent;
+import onsite.systemdesign.session.DesignSession;
 
 /// The drafts of a design interview's fields: the drawing, the API, the tables, and each estimate.
 ///

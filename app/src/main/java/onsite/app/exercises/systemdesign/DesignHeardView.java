@@ -7,16 +7,16 @@ import java.util.stream.Stream;
 import onsite.app.platform.answers.Subject;
 import onsite.app.platform.text.RecordJson;
 import onsite.interviewer.Observation;
-import onsite.systemdesign.Decision;
-import onsite.systemdesign.DesignEvent;
-import onsite.systemdesign.DesignSession;
-import onsite.systemdesign.DiagramLayout;
-import onsite.systemdesign.Estimate;
-import onsite.systemdesign.OpenQuestion;
 import onsite.systemdesign.RequestType;
-import onsite.systemdesign.RouteStep;
-import onsite.systemdesign.RouteWording;
-import onsite.systemdesign.UnderstoodDesign;
+import onsite.systemdesign.drawing.DiagramLayout;
+import onsite.systemdesign.estimates.Estimate;
+import onsite.systemdesign.routes.Decision;
+import onsite.systemdesign.routes.OpenQuestion;
+import onsite.systemdesign.routes.RouteStep;
+import onsite.systemdesign.routes.RouteWording;
+import onsite.systemdesign.routes.UnderstoodDesign;
+import onsite.systemdesign.session.DesignEvent;
+import onsite.systemdesign.session.DesignSession;
 
 /// The view model of “What I heard”: the interviewer's notes, with what it takes to correct them.
 public record DesignHeardView(DesignSession now) {

@@ -26,12 +26,12 @@ import onsite.exercise.KebabCaseEnum;
 import onsite.interviewer.Evidence;
 import onsite.interviewer.Observation;
 import onsite.systemdesign.DeepDiveQuestion;
-import onsite.systemdesign.DesignEvent;
-import onsite.systemdesign.DesignEvent.Trial;
-import onsite.systemdesign.DesignPhase;
-import onsite.systemdesign.DesignSession;
 import onsite.systemdesign.ScaleRandomizer;
 import onsite.systemdesign.WalkthroughQuiz;
+import onsite.systemdesign.session.DesignEvent;
+import onsite.systemdesign.session.DesignEvent.Trial;
+import onsite.systemdesign.session.DesignPhase;
+import onsite.systemdesign.session.DesignSession;
 
 /// POST routes for the candidate's actions in a design interview.
 record DesignInterviewActions(AppContext app, SerialTaskRunner simulations) {

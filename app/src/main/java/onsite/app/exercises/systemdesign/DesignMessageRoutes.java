@@ -20,9 +20,9 @@ import onsite.coach.session.TimedEvent;
 import onsite.interviewer.Line;
 import onsite.interviewer.Observation;
 import onsite.interviewer.TurnResult;
-import onsite.systemdesign.DesignEvent;
-import onsite.systemdesign.DesignSession;
-import onsite.systemdesign.ReadBack;
+import onsite.systemdesign.session.DesignEvent;
+import onsite.systemdesign.session.DesignSession;
+import onsite.systemdesign.session.ReadBack;
 
 /// Routes for talking to the interviewer of a design.
 record DesignMessageRoutes(AppContext app, SerialTaskRunner simulations) {

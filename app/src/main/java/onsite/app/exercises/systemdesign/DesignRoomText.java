@@ -7,12 +7,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.rubrics.RouteRequest;
 import onsite.simulation.design.ComponentKind;
-import onsite.systemdesign.CalculationStep;
 import onsite.systemdesign.DeepDiveQuestion;
-import onsite.systemdesign.DesignAnswers;
-import onsite.systemdesign.DesignSession;
 import onsite.systemdesign.Invariant;
 import onsite.systemdesign.WalkthroughQuiz;
+import onsite.systemdesign.estimates.CalculationStep;
+import onsite.systemdesign.grading.DesignAnswers;
+import onsite.systemdesign.session.DesignSession;
 
 /// Describes the room in plain text, for an app that holds the interview. It says no more than `room.jte` shows.
 record DesignRoomText(DesignRoomView room) {

@@ -19,13 +19,13 @@ import onsite.interviewer.Evidence;
 import onsite.interviewer.Line;
 import onsite.interviewer.Move;
 import onsite.interviewer.Observation;
-import onsite.systemdesign.CalculationStep;
 import onsite.systemdesign.DeepDiveQuestion;
-import onsite.systemdesign.DesignEvent;
-import onsite.systemdesign.DesignPhase;
-import onsite.systemdesign.DesignSession;
-import onsite.systemdesign.Estimate;
-import onsite.systemdesign.Quantity;
+import onsite.systemdesign.estimates.CalculationStep;
+import onsite.systemdesign.estimates.Estimate;
+import onsite.systemdesign.estimates.Quantity;
+import onsite.systemdesign.session.DesignEvent;
+import onsite.systemdesign.session.DesignPhase;
+import onsite.systemdesign.session.DesignSession;
 
 /// The view model of a design interview in progress.
 ///

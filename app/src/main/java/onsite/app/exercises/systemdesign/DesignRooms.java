@@ -19,11 +19,11 @@ import onsite.exercise.Slug;
 import onsite.exercise.interview.Level;
 import onsite.rubrics.Answer;
 import onsite.rubrics.TurnRequest;
-import onsite.systemdesign.DesignAnswers;
-import onsite.systemdesign.DesignEvent;
 import onsite.systemdesign.DesignInterviewCatalog;
-import onsite.systemdesign.DesignSession;
-import onsite.systemdesign.DesignTurns;
+import onsite.systemdesign.conversation.DesignTurns;
+import onsite.systemdesign.grading.DesignAnswers;
+import onsite.systemdesign.session.DesignEvent;
+import onsite.systemdesign.session.DesignSession;
 
 /// Opens design interviews by their address, for a reader and for an app that holds the interview. Thread-safe. Keep
 /// one instance, because it reads the designs on first use.

@@ -39,14 +39,14 @@ import onsite.interviewer.Observation;
 import onsite.interviewer.SavedLines;
 import onsite.interviewer.Topic;
 import onsite.rubrics.RouteNotes;
-import onsite.systemdesign.Decision;
-import onsite.systemdesign.DesignEvent;
-import onsite.systemdesign.DesignEvent.Begin;
 import onsite.systemdesign.DesignInterview;
-import onsite.systemdesign.DesignSession;
 import onsite.systemdesign.ScaleParameters;
 import onsite.systemdesign.ScaleRandomizer;
-import onsite.systemdesign.SimulationOutcome;
+import onsite.systemdesign.faults.SimulationOutcome;
+import onsite.systemdesign.routes.Decision;
+import onsite.systemdesign.session.DesignEvent;
+import onsite.systemdesign.session.DesignEvent.Begin;
+import onsite.systemdesign.session.DesignSession;
 
 /// Starts a system design interview, and shows its room and its debrief.
 record DesignSessionType(AppContext app, Function<Slug, DesignInterview> interviews, SerialTaskRunner simulations)

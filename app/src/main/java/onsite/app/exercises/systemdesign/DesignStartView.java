@@ -3,7 +3,7 @@ package onsite.app.exercises.systemdesign;
 import onsite.app.platform.session.SessionStartView;
 import onsite.exercise.interview.Level;
 import onsite.systemdesign.DesignInterview;
-import onsite.systemdesign.DesignSession;
+import onsite.systemdesign.session.DesignSession;
 
 /// The view model of a design interview's start page.
 public record DesignStartView(DesignInterview interview, SessionStartView<DesignSession> start, Level targetLevel) {

@@ -18,15 +18,15 @@ import onsite.interviewer.Reply;
 import onsite.rubrics.RouteNotes;
 import onsite.rubrics.RouteRequest;
 import onsite.systemdesign.DeepDiveQuestion;
-import onsite.systemdesign.DesignEvent;
-import onsite.systemdesign.DesignEvent.Trial;
-import onsite.systemdesign.DesignPhase;
-import onsite.systemdesign.DesignSession;
-import onsite.systemdesign.DesignSimulator;
-import onsite.systemdesign.DrawingCheck;
-import onsite.systemdesign.FinalMeasurement;
-import onsite.systemdesign.ReadBack;
-import onsite.systemdesign.SimulationOutcome;
+import onsite.systemdesign.conversation.DrawingCheck;
+import onsite.systemdesign.faults.DesignSimulator;
+import onsite.systemdesign.faults.SimulationOutcome;
+import onsite.systemdesign.grading.FinalMeasurement;
+import onsite.systemdesign.session.DesignEvent;
+import onsite.systemdesign.session.DesignEvent.Trial;
+import onsite.systemdesign.session.DesignPhase;
+import onsite.systemdesign.session.DesignSession;
+import onsite.systemdesign.session.ReadBack;
 
 /// Moves a design interview on. Before a simulation, a model takes notes on the design, and the interviewer says it
 /// back.

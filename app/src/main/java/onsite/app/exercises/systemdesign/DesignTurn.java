@@ -12,11 +12,11 @@ import onsite.app.platform.web.FormParams;
 import onsite.interviewer.TurnLoop;
 import onsite.interviewer.TurnResult;
 import onsite.interviewer.Utterance;
-import onsite.systemdesign.DesignEvent;
-import onsite.systemdesign.DesignPolicy;
-import onsite.systemdesign.DesignSession;
-import onsite.systemdesign.DesignTurns;
-import onsite.systemdesign.DrawingCheck;
+import onsite.systemdesign.conversation.DesignPolicy;
+import onsite.systemdesign.conversation.DesignTurns;
+import onsite.systemdesign.conversation.DrawingCheck;
+import onsite.systemdesign.session.DesignEvent;
+import onsite.systemdesign.session.DesignSession;
 
 /// Has the interviewer of a design take one turn. Stores nothing.
 ///

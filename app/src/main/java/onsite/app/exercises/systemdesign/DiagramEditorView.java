@@ -9,16 +9,16 @@ import java.util.stream.Stream;
 import onsite.app.platform.drawing.DesignCanvas;
 import onsite.app.platform.whiteboard.WhiteboardView;
 import onsite.simulation.design.ComponentKind;
-import onsite.systemdesign.CandidateDesign;
 import onsite.systemdesign.ComponentServiceTimes;
-import onsite.systemdesign.DesignPhase;
-import onsite.systemdesign.DesignSession;
-import onsite.systemdesign.DiagramShapeExtractor;
-import onsite.systemdesign.DiagramShapeExtractor.Shape;
 import onsite.systemdesign.HiddenRequirement;
 import onsite.systemdesign.MetricFormat;
 import onsite.systemdesign.RequestPathRequirement;
 import onsite.systemdesign.RequestType;
+import onsite.systemdesign.drawing.DiagramShapeExtractor;
+import onsite.systemdesign.drawing.DiagramShapeExtractor.Shape;
+import onsite.systemdesign.faults.CandidateDesign;
+import onsite.systemdesign.session.DesignPhase;
+import onsite.systemdesign.session.DesignSession;
 
 /// The view model of the design editor: the diagram, its cost, and its unmet requirements.
 ///

@@ -12,12 +12,12 @@ import onsite.app.platform.web.FormParams;
 import onsite.exercise.KebabCaseEnum;
 import onsite.interviewer.Evidence;
 import onsite.rubrics.RouteNotes;
-import onsite.systemdesign.Decision;
-import onsite.systemdesign.DesignEvent;
-import onsite.systemdesign.DesignSession;
-import onsite.systemdesign.ReadBack;
-import onsite.systemdesign.RouteStep;
-import onsite.systemdesign.UnderstoodDesign;
+import onsite.systemdesign.routes.Decision;
+import onsite.systemdesign.routes.RouteStep;
+import onsite.systemdesign.routes.UnderstoodDesign;
+import onsite.systemdesign.session.DesignEvent;
+import onsite.systemdesign.session.DesignSession;
+import onsite.systemdesign.session.ReadBack;
 
 /// Routes with which the candidate confirms and corrects what the interviewer has noted.
 final class ObservationRoutes {

@@ -22,7 +22,7 @@ import onsite.simulation.design.Architecture;
 import onsite.simulation.design.ArchitectureFile;
 import onsite.simulation.run.Simulation;
 import onsite.simulation.run.SimulationResult;
-import onsite.systemdesign.DiagramShapeExtractor;
+import onsite.systemdesign.drawing.DiagramShapeExtractor;
 import onsite.systemdesign.imports.DrawingImporter;
 import onsite.systemdesign.imports.DrawingReader;
 import picocli.CommandLine.Command;

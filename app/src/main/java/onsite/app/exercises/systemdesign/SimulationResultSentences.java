@@ -18,7 +18,7 @@ import onsite.simulation.design.Objective;
 import onsite.simulation.run.ObjectiveViolation;
 import onsite.simulation.run.PhaseReport;
 import onsite.simulation.run.SimulationResult;
-import onsite.systemdesign.SimulationRemarks;
+import onsite.systemdesign.faults.SimulationRemarks;
 
 /// Describes a simulation's results in sentences.
 final class SimulationResultSentences {

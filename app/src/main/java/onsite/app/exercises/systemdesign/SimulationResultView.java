@@ -7,12 +7,12 @@ import onsite.app.platform.drawing.DesignCanvas;
 import onsite.app.platform.drawing.ThroughputChart;
 import onsite.exercise.KebabCaseEnum;
 import onsite.systemdesign.DeepDiveQuestion;
-import onsite.systemdesign.DesignSession;
-import onsite.systemdesign.DesignSession.DiveRun;
 import onsite.systemdesign.MetricFormat;
-import onsite.systemdesign.PredictionComparison;
 import onsite.systemdesign.ServiceObjective;
 import onsite.systemdesign.ServiceObjectives;
+import onsite.systemdesign.grading.PredictionComparison;
+import onsite.systemdesign.session.DesignSession;
+import onsite.systemdesign.session.DesignSession.DiveRun;
 
 /// The view model of a design's result in one simulation.
 public record SimulationResultView(DeepDiveQuestion dive, DiveRun run, DesignSession now) {

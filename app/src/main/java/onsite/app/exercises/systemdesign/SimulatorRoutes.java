@@ -27,9 +27,9 @@ import onsite.simulation.design.Component;
 import onsite.simulation.design.OfferedLoad;
 import onsite.simulation.run.Simulation;
 import onsite.simulation.run.SimulationResult;
-import onsite.systemdesign.DiagramLayout;
-import onsite.systemdesign.DiagramShapeExtractor;
-import onsite.systemdesign.PartSettings;
+import onsite.systemdesign.drawing.DiagramLayout;
+import onsite.systemdesign.drawing.DiagramShapeExtractor;
+import onsite.systemdesign.drawing.PartSettings;
 
 /// The simulator without an interview. Each form sends the whole design, and the page keeps it as a draft. Each example
 /// has a draft of its own, and so does a design that another page has sent.

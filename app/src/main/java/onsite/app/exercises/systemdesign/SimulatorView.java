@@ -14,9 +14,9 @@ import onsite.simulation.design.Architecture;
 import onsite.simulation.design.RequestKind;
 import onsite.simulation.run.ResponseStats;
 import onsite.simulation.run.SimulationResult;
-import onsite.systemdesign.DiagramShapeExtractor;
 import onsite.systemdesign.MetricFormat;
-import onsite.systemdesign.SimulationRemarks;
+import onsite.systemdesign.drawing.DiagramShapeExtractor;
+import onsite.systemdesign.faults.SimulationRemarks;
 
 /// The view model of the simulator page.
 ///

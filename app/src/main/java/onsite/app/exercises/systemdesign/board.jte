@@ -1,4 +1,4 @@
-@import onsite.systemdesign.PaletteComponent
+@import onsite.systemdesign.drawing.PaletteComponent
 @param onsite.app.exercises.systemdesign.DiagramEditorView board
 @param String address
 @param onsite.app.platform.web.PageDraft draft

@@ -1,4 +1,4 @@
-@import onsite.systemdesign.DesignAnswers
+@import onsite.systemdesign.grading.DesignAnswers
 @param onsite.app.exercises.systemdesign.DesignRoomView view
 <form method="post" action="${view.address()}/note" class="stack" autocomplete="off">
   <div class="field">

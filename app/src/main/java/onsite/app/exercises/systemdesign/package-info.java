@@ -3,7 +3,8 @@
 ///
 /// [DesignInterviewActions] stores the candidate's actions, and [DesignTurn] gets the interviewer's reply to a
 /// message. [DesignDrafts] adds what they've drawn and written since their last action. All
-/// page state is derived from those by [onsite.systemdesign.DesignSession]. Each interview counts as a mock round:
+/// page state is derived from those by [onsite.systemdesign.session.DesignSession]. Each interview counts as a mock
+/// round:
 /// [onsite.app.platform.rounds.MockRoundLinker] gets its points, and [DesignRooms] gives its words to a reader, who
 /// decides the vote with them. [DesignRoomText] describes the room for an app that holds the interview.
 @NullMarked

@@ -1,5 +1,5 @@
 @import onsite.app.exercises.systemdesign.DesignRoomView
-@param onsite.systemdesign.OpenQuestion question
+@param onsite.systemdesign.routes.OpenQuestion question
 @param String address
 <form method="post" action="${address}/settle" class="open-question" data-parts="${DesignRoomView.PARTS}">
   <input type="hidden" name="id" value="${question.id()}">

@@ -2,7 +2,7 @@
 @import onsite.app.exercises.systemdesign.SimulatorView
 @import onsite.app.platform.whiteboard.WhiteboardView
 @import onsite.systemdesign.MetricFormat
-@import onsite.systemdesign.PaletteComponent
+@import onsite.systemdesign.drawing.PaletteComponent
 @param PageLayout chrome
 @param SimulatorView view
 @template.platform.web.layout(chrome = chrome, script = "whiteboard/board-page.js", content = @`

@@ -1,5 +1,5 @@
 <%-- What the interviewer wants now, below the board. --%>
-@import onsite.systemdesign.DesignPhase
+@import onsite.systemdesign.session.DesignPhase
 @param onsite.app.exercises.systemdesign.DesignRoomView view
 !{var now = view.now();}
 !{String go = view.address() + "/go";}

@@ -1,5 +1,5 @@
 @import onsite.systemdesign.MetricFormat
-@import onsite.systemdesign.RouteStep
+@import onsite.systemdesign.routes.RouteStep
 @param RouteStep step
 @param java.util.List<String> parts
 @param int number

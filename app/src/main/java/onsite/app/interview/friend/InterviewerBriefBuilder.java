@@ -23,8 +23,8 @@ import onsite.exercise.interview.Level;
 import onsite.localmodels.questions.KeywordMatcher;
 import onsite.systemdesign.DesignInterview;
 import onsite.systemdesign.DesignInterviewCatalog;
-import onsite.systemdesign.Estimate;
 import onsite.systemdesign.ScaleParameters;
+import onsite.systemdesign.estimates.Estimate;
 
 /// Builds the interviewer's brief, which a friend needs to ask a coding problem or a system design question.
 final class InterviewerBriefBuilder {

@@ -18,9 +18,9 @@ import onsite.app.platform.web.Templates;
 import onsite.app.platform.whiteboard.DiagramFormEdits;
 import onsite.app.platform.whiteboard.WhiteboardView;
 import onsite.exercise.KebabCaseEnum;
-import onsite.systemdesign.DiagramEditor;
-import onsite.systemdesign.DiagramShapeExtractor;
-import onsite.systemdesign.PaletteComponent;
+import onsite.systemdesign.drawing.DiagramEditor;
+import onsite.systemdesign.drawing.DiagramShapeExtractor;
+import onsite.systemdesign.drawing.PaletteComponent;
 
 /// Stateless routes for a system design round's diagram, which is a shared text. They render the text, or return it as
 /// edited by a click, for the browser to apply.

@@ -31,7 +31,7 @@ import onsite.exercise.Problem;
 import onsite.exercise.interview.Grade;
 import onsite.exercise.interview.RoundOutline;
 import onsite.exercise.text.HumanFormat;
-import onsite.systemdesign.DiagramShapeExtractor;
+import onsite.systemdesign.drawing.DiagramShapeExtractor;
 
 /// Builds each participant's view of a round with a friend.
 record SharedRoundViewBuilder(SharedRoundAccess rounds, InterviewerBriefBuilder briefs) {

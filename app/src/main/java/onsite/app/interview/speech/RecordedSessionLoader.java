@@ -36,7 +36,7 @@ import onsite.exercise.Judgement;
 import onsite.exercise.Verdict;
 import onsite.exercise.interview.RoundType;
 import onsite.localmodels.speech.TimeRange;
-import onsite.systemdesign.DesignPhase;
+import onsite.systemdesign.session.DesignPhase;
 
 /// Reads an [RecordedSession] from a person's journal. A subject is the id of a round, or of a story or a
 /// question, such as `question:led-a-project`.
@@ -199,7 +199,7 @@ record RecordedSessionLoader(AppContext app, UserContext user) {
                 .map(step -> new Event(onClock(step.at(), legs), words(step.event()), ""));
     }
 
-    /// The parts of [onsite.systemdesign.DesignEvent] that a recording shows.
+    /// The parts of [onsite.systemdesign.session.DesignEvent] that a recording shows.
     private sealed interface DesignStep {
         record Run() implements DesignStep {}
 

@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import onsite.systemdesign.ClientArrow;
-import onsite.systemdesign.DiagramShapeExtractor.Arrow;
-import onsite.systemdesign.DiagramShapeExtractor.Shape;
+import onsite.systemdesign.drawing.ClientArrow;
+import onsite.systemdesign.drawing.DiagramShapeExtractor.Arrow;
+import onsite.systemdesign.drawing.DiagramShapeExtractor.Shape;
 
 /// An arrow between two shapes, with the words on it.
 ///

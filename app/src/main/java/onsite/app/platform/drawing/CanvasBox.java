@@ -1,6 +1,6 @@
 package onsite.app.platform.drawing;
 
-import onsite.systemdesign.DiagramLayout.Position;
+import onsite.systemdesign.drawing.DiagramLayout.Position;
 
 /// A rectangle in a system design, by its center.
 record CanvasBox(double x, double y, double width, double height) {

@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import onsite.app.platform.drawing.DesignCanvas.Placed;
-import onsite.systemdesign.DiagramLayout.Position;
+import onsite.systemdesign.drawing.DiagramLayout.Position;
 import onsite.systemdesign.imports.DrawingImporter;
 
 /// Finds room for an imported drawing, to the right of what's on the board. It keeps the drawing's own arrangement,

@@ -13,7 +13,7 @@ import onsite.app.platform.drawing.LayeredGraphLayout.Direction;
 import onsite.app.platform.drawing.LayeredGraphLayout.Edge;
 import onsite.app.platform.drawing.LayeredGraphLayout.Node;
 import onsite.app.platform.drawing.LayeredGraphLayout.Spacing;
-import onsite.systemdesign.DiagramLayout.Position;
+import onsite.systemdesign.drawing.DiagramLayout.Position;
 
 /// Finds positions for the shapes that nobody has placed.
 record CanvasPlacement(List<CanvasShape> shapes, List<CanvasArrow> arrows) {

@@ -9,9 +9,9 @@ import onsite.app.platform.text.TextLayout;
 import onsite.exercise.KebabCaseEnum;
 import onsite.simulation.design.ComponentKind;
 import onsite.simulation.design.Product;
-import onsite.systemdesign.DiagramLayout;
-import onsite.systemdesign.DiagramShapeExtractor.Shape;
-import onsite.systemdesign.PartType;
+import onsite.systemdesign.drawing.DiagramLayout;
+import onsite.systemdesign.drawing.DiagramShapeExtractor.Shape;
+import onsite.systemdesign.drawing.PartType;
 
 /// A part, a sticky note or the clients, with the words on it. Its coordinates are relative to its center.
 ///

@@ -4,7 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import onsite.app.platform.drawing.DesignCanvas.Placed;
-import onsite.systemdesign.DiagramLayout.Position;
+import onsite.systemdesign.drawing.DiagramLayout.Position;
 
 /// Makes room for a shape that has grown. Everything on a crowded side moves away together, so rows stay
 /// aligned, and nothing else collides.

@@ -10,12 +10,12 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.app.platform.drawing.LayeredGraphLayout.Direction;
-import onsite.systemdesign.ClientArrow;
-import onsite.systemdesign.DiagramLayout;
-import onsite.systemdesign.DiagramLayout.Position;
-import onsite.systemdesign.DiagramNotes;
-import onsite.systemdesign.DiagramShapeExtractor;
-import onsite.systemdesign.DiagramShapeExtractor.Shape;
+import onsite.systemdesign.drawing.ClientArrow;
+import onsite.systemdesign.drawing.DiagramLayout;
+import onsite.systemdesign.drawing.DiagramLayout.Position;
+import onsite.systemdesign.drawing.DiagramNotes;
+import onsite.systemdesign.drawing.DiagramShapeExtractor;
+import onsite.systemdesign.drawing.DiagramShapeExtractor.Shape;
 
 /// A system design as shapes and arrows, for the whiteboard and for every picture of it.
 ///

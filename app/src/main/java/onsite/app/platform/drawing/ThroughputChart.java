@@ -3,8 +3,8 @@ package onsite.app.platform.drawing;
 import java.util.List;
 import java.util.stream.Stream;
 import onsite.app.platform.web.PlotArea;
-import onsite.systemdesign.Quantity;
-import onsite.systemdesign.SimulationOutcome;
+import onsite.systemdesign.estimates.Quantity;
+import onsite.systemdesign.faults.SimulationOutcome;
 
 /// A line chart of the requests per second that succeeded during a simulation, beside those that were sent and failed.
 ///

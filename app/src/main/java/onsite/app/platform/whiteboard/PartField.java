@@ -1,8 +1,8 @@
 package onsite.app.platform.whiteboard;
 
 import onsite.simulation.design.ComponentKind;
-import onsite.systemdesign.DiagramShapeExtractor.Shape;
-import onsite.systemdesign.PartType;
+import onsite.systemdesign.drawing.DiagramShapeExtractor.Shape;
+import onsite.systemdesign.drawing.PartType;
 
 /// A setting in a part's inspector. The form field has the name of its key.
 public enum PartField {

@@ -6,8 +6,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import onsite.exercise.text.HumanFormat;
 import onsite.simulation.design.ArchitectureFile;
-import onsite.systemdesign.DiagramEditor;
-import onsite.systemdesign.PartSettings;
+import onsite.systemdesign.drawing.DiagramEditor;
+import onsite.systemdesign.drawing.PartSettings;
 
 /// Refuses a value that the simulator can't read, with an `IllegalArgumentException` of one sentence. It tries
 /// the value in a sample design, so that only the parser has the rules, and other mistakes don't interfere.

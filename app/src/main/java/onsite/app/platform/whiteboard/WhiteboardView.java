@@ -10,17 +10,17 @@ import onsite.app.platform.drawing.CanvasFigure;
 import onsite.app.platform.drawing.DesignCanvas;
 import onsite.simulation.design.ComponentKind;
 import onsite.simulation.design.Product;
-import onsite.systemdesign.ClientArrow;
-import onsite.systemdesign.DiagramLayout;
-import onsite.systemdesign.DiagramShapeExtractor;
-import onsite.systemdesign.DiagramShapeExtractor.Arrow;
-import onsite.systemdesign.DiagramShapeExtractor.Shape;
-import onsite.systemdesign.PartType;
+import onsite.systemdesign.drawing.ClientArrow;
+import onsite.systemdesign.drawing.DiagramLayout;
+import onsite.systemdesign.drawing.DiagramShapeExtractor;
+import onsite.systemdesign.drawing.DiagramShapeExtractor.Arrow;
+import onsite.systemdesign.drawing.DiagramShapeExtractor.Shape;
+import onsite.systemdesign.drawing.PartType;
 
 /// The view model of the whiteboard and its inspectors.
 ///
 /// @param parts empty if the text isn't YAML
-/// @param isSketch see [onsite.systemdesign.PartSettings]
+/// @param isSketch see [onsite.systemdesign.drawing.PartSettings]
 /// @param requestTypes their names
 /// @param assumptions a few sentences about a part, by its name; may return an empty string
 /// @param address of a page that can show a selection without script; otherwise empty

@@ -1,5 +1,5 @@
 @param onsite.app.platform.whiteboard.WhiteboardView view
-@param onsite.systemdesign.ClientArrow arrow
+@param onsite.systemdesign.drawing.ClientArrow arrow
 !{var types = arrow.requestTypes(view.text()); String part = view.label(arrow.part());}
 @if(!arrow.startsAtClients())
 <h2>${part} sends to clients</h2>

@@ -1,5 +1,5 @@
-@import onsite.systemdesign.DiagramLayout
-@import onsite.systemdesign.DiagramNotes
+@import onsite.systemdesign.drawing.DiagramLayout
+@import onsite.systemdesign.drawing.DiagramNotes
 @param onsite.app.platform.whiteboard.WhiteboardView view
 @param String id
 @if(view.part(id).isPresent())

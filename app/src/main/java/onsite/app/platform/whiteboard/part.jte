@@ -1,7 +1,7 @@
 @import onsite.simulation.design.ComponentKind
-@import onsite.systemdesign.PartType
+@import onsite.systemdesign.drawing.PartType
 @param onsite.app.platform.whiteboard.WhiteboardView view
-@param onsite.systemdesign.DiagramShapeExtractor.Shape part
+@param onsite.systemdesign.drawing.DiagramShapeExtractor.Shape part
 !{var type = part.type();}
 <form method="post" action="${view.address()}/edit" autocomplete="off">
   <input type="hidden" name="at" value="${part.name()}">

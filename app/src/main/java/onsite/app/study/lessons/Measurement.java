@@ -12,8 +12,8 @@ import onsite.simulation.run.ComponentStats;
 import onsite.simulation.run.PhaseReport;
 import onsite.simulation.run.ResponseStats;
 import onsite.systemdesign.MetricFormat;
-import onsite.systemdesign.Quantity;
-import onsite.systemdesign.UnitCalculator;
+import onsite.systemdesign.estimates.Quantity;
+import onsite.systemdesign.estimates.UnitCalculator;
 
 /// One entry of a simulation's `expect`, such as `p99 of pay: under 2 s`.
 ///

@@ -20,8 +20,8 @@ import onsite.simulation.design.ScheduledChange;
 import onsite.simulation.run.PhaseReport;
 import onsite.simulation.run.Simulation;
 import onsite.simulation.run.SimulationResult;
-import onsite.systemdesign.DiagramEditor;
-import onsite.systemdesign.UnitCalculator;
+import onsite.systemdesign.drawing.DiagramEditor;
+import onsite.systemdesign.estimates.UnitCalculator;
 
 /// A `simulate` block: a design, and what the lesson says about its run.
 ///

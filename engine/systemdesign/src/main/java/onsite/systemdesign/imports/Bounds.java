@@ -1,7 +1,7 @@
 package onsite.systemdesign.imports;
 
 import java.util.List;
-import onsite.systemdesign.DiagramLayout.Position;
+import onsite.systemdesign.drawing.DiagramLayout.Position;
 
 /// A rectangle in an Excalidraw drawing. A point is one without width and height.
 record Bounds(double left, double top, double right, double bottom) {

@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import onsite.simulation.design.ComponentKind;
-import onsite.systemdesign.DiagramEditor;
-import onsite.systemdesign.PartType;
+import onsite.systemdesign.drawing.DiagramEditor;
+import onsite.systemdesign.drawing.PartType;
 
 /// The text in a box, split into a name that a part can have, and the rest.
 ///

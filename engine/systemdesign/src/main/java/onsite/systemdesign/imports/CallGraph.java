@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import onsite.systemdesign.DiagramLayout;
+import onsite.systemdesign.drawing.DiagramLayout;
 import onsite.systemdesign.imports.ImportedDrawing.Box;
 import onsite.systemdesign.imports.ImportedDrawing.Link;
 

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import onsite.systemdesign.DiagramLayout.Position;
+import onsite.systemdesign.drawing.DiagramLayout.Position;
 import onsite.systemdesign.imports.ImportedDrawing.Box;
 import onsite.systemdesign.imports.ImportedDrawing.Group;
 import onsite.systemdesign.imports.ImportedDrawing.Link;

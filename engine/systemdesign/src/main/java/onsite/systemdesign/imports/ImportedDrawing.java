@@ -2,7 +2,7 @@ package onsite.systemdesign.imports;
 
 import java.util.List;
 import java.util.Optional;
-import onsite.systemdesign.DiagramLayout.Position;
+import onsite.systemdesign.drawing.DiagramLayout.Position;
 
 /// A drawing from another tool, as it was drawn.
 ///

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import java.util.ArrayList;
 import java.util.List;
 import onsite.simulation.design.ArchitectureFile;
-import onsite.systemdesign.ClientArrow;
-import onsite.systemdesign.DiagramNotes;
-import onsite.systemdesign.DiagramShapeExtractor;
+import onsite.systemdesign.drawing.ClientArrow;
+import onsite.systemdesign.drawing.DiagramNotes;
+import onsite.systemdesign.drawing.DiagramShapeExtractor;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -1,0 +1,98 @@
+package onsite.systemdesign.conversation;
+
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import onsite.interviewer.Narrator;
+import onsite.interviewer.Reply;
+import onsite.systemdesign.DeepDiveQuestion;
+import onsite.systemdesign.MetricFormat;
+import onsite.systemdesign.session.DesignInterviewer;
+import onsite.systemdesign.session.DesignSession;
+
+/// Picks the hint for where the candidate is now. General advice is a nudge, and anything about this system is a fix.
+///
+/// @param check of the drawing; empty outside the design step
+record DesignHints(DesignSession now, Optional<DrawingCheck> check) {
+    /// Prepared follow-ups that give nothing away, so they aren't worth a point.
+    private static final Pattern EMPTY_QUESTION =
+            Pattern.compile("(What would you change|smallest change that fixes it)\\?$");
+
+    /// Empty if the candidate has had them all.
+    Optional<Reply> next() {
+        return now.discussed()
+                .map(this::forDive)
+                .orElseGet(this::forStep)
+                .filter(hint -> !hint.words().isEmpty() && !now.transcript().hasHinted(hint.words()))
+                .findFirst();
+    }
+
+    private Stream<Reply> forStep() {
+        if (now.openInvariant().isPresent()) {
+            return Stream.of(nudge("Go through it one step at a time. What does each part know at that moment?"));
+        }
+        return switch (now.step()) {
+            case CLARIFY ->
+                Stream.of(
+                        nudge(
+                                "Find out what it has to do, how much traffic it gets, and how fast and reliable it has to be."));
+            case ESTIMATE ->
+                Stream.of(
+                        nudge(
+                                "Start with the requests in one day. Turn that into a rate per second, and then allow for the peak."));
+            case DESIGN ->
+                now.drawing().isBlank()
+                        ? Stream.of(
+                                nudge(
+                                        "Take the most common request, and draw each part it passes through, from the client to the stored data."))
+                        : Stream.of(
+                                fix(missingPath(Optional.empty())),
+                                fix(check.map(DrawingCheck::limit).orElse("")));
+            case DEEP_DIVE, WRAP_UP ->
+                Stream.of(nudge("Look for your busiest part, and for any part that has only one machine."));
+        };
+    }
+
+    private Stream<Reply> forDive(DeepDiveQuestion dive) {
+        Optional<DesignSession.DiveRun> run = now.results().last(dive);
+        Reply path = fix(now.runs().tried(dive) ? missingPath(Optional.of(dive)) : "");
+        Reply trace =
+                nudge("Follow one request through your drawing while that happens. Where does it first go wrong?");
+        if (dive.event().isPresent() && run.isEmpty()) {
+            return Stream.of(path, trace);
+        }
+        DeepDiveQuestion fitted = now.fitted(dive);
+        Reply first = run.filter(it -> !dive.isGrowth() && now.results().failed(dive, it))
+                .filter(it -> DesignInterviewer.repeatsCalls(fitted, it) || hasLead(dive, fitted))
+                .map(it -> now.scale()
+                        .fill(
+                                DesignInterviewer.missed(fitted, it)
+                                        .replace("{result}", "")
+                                        .strip(),
+                                MetricFormat.words(it.outcome())))
+                .map(DesignHints::fix)
+                .orElse(trace);
+        String firstSentence = now.scale().fill(fitted.strong()).split("(?<=\\.)\\s", 2)[0];
+        return Stream.of(path, first, fix(firstSentence));
+    }
+
+    /// Whether the deep dive has a follow-up that points to its fix, and still fits the drawing.
+    private static boolean hasLead(DeepDiveQuestion dive, DeepDiveQuestion fitted) {
+        return dive.missed().equals(fitted.missed())
+                && dive.missed()
+                        .filter(words -> !EMPTY_QUESTION.matcher(words.strip()).find())
+                        .isPresent();
+    }
+
+    private String missingPath(Optional<DeepDiveQuestion> dive) {
+        return now.design().drawn((_, _) -> {}).map(it -> it.hint(dive)).orElse("");
+    }
+
+    private static Reply nudge(String words) {
+        return Narrator.hint(words).withHelp(Reply.NUDGE);
+    }
+
+    private static Reply fix(String words) {
+        return Narrator.hint(words).withHelp(Reply.FIX);
+    }
+}

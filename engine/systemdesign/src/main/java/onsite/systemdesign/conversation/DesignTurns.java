@@ -1,0 +1,191 @@
+package onsite.systemdesign.conversation;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.stream.Collectors;
+import onsite.interviewer.Line;
+import onsite.interviewer.SmallTalk;
+import onsite.rubrics.AnswerType;
+import onsite.rubrics.Exchange;
+import onsite.rubrics.TurnRequest;
+import onsite.systemdesign.DeepDiveQuestion;
+import onsite.systemdesign.DesignInterview;
+import onsite.systemdesign.RequestPathRequirement;
+import onsite.systemdesign.grading.DesignAnswers;
+import onsite.systemdesign.routes.RouteWording;
+import onsite.systemdesign.session.DesignDiscussion;
+import onsite.systemdesign.session.DesignPhase;
+import onsite.systemdesign.session.DesignSession;
+
+/// Builds the request that asks a language model what the interviewer does next.
+///
+/// The model gets the prepared questions without their answers, and private notes about the current step. It never
+/// sees the reference drawing, or a fault that hasn't been asked about.
+public final class DesignTurns {
+    /// Stands for every question that the problem itself answers.
+    static final String STATEMENT = "the-statement";
+
+    private DesignTurns() {}
+
+    /// @param message the candidate's new message; empty for the interview as it stands
+    public static TurnRequest request(DesignSession now, String message) {
+        var facts = new LinkedHashMap<String, String>();
+        now.interview().facts(now.level()).forEach(fact -> facts.put(fact.id(), String.join(" ", fact.asks())));
+        facts.put(STATEMENT, "Any other question that the statement itself answers.");
+        return new TurnRequest(
+                now.interview().problem(),
+                facts,
+                topics(now),
+                notes(now),
+                work(now),
+                conversation(now, message),
+                new DesignListener(now).listenFor());
+    }
+
+    /// The same, with the clock and the simulation's finding.
+    static TurnRequest request(DesignReplies moment, String message) {
+        TurnRequest plain = request(moment.now(), message);
+        var notes = new LinkedHashMap<>(plain.notes());
+        moment.check().ifPresent(check -> notes.put("judge", check.finding()));
+        notes.put("clock", SmallTalk.timeLeft(moment.left()));
+        return new TurnRequest(
+                plain.statement(),
+                plain.facts(),
+                plain.topics(),
+                notes,
+                plain.work(),
+                plain.conversation(),
+                plain.listenFor());
+    }
+
+    /// For checking the turn of an app, which may report a deep dive as covered before it's asked.
+    public static TurnRequest withLaterDives(TurnRequest request, DesignSession now) {
+        var topics = new LinkedHashMap<>(request.topics());
+        for (DeepDiveQuestion dive : now.interview().deepDives(now.level())) {
+            if (dive.event().isEmpty() && !now.discussion().wasAsked(dive)) {
+                topics.put(DesignDiscussion.topic(dive), "");
+            }
+        }
+        return new TurnRequest(
+                request.statement(),
+                request.facts(),
+                topics,
+                request.notes(),
+                request.work(),
+                request.conversation(),
+                request.listenFor());
+    }
+
+    private static SequencedMap<String, String> notes(DesignSession now) {
+        DesignInterview interview = now.interview();
+        var notes = new LinkedHashMap<String, String>();
+        notes.put("step", now.step().label() + ". The program asks about failures later, so bring up none yourself.");
+        notes.put("moveOn", whatMovingOnDoes(now));
+        notes.put(
+                "page",
+                "They see your notes under “What I heard”, and can correct them there. Saying something is enough, so never send them to a field or a button."
+                        + " On the whiteboard, they double-click to add a part, and drag from a dot on its edge to connect it.");
+        if (now.step().compareTo(DesignPhase.DESIGN) >= 0) {
+            notes.put(
+                    "approach",
+                    interview.needs().stream()
+                            .filter(RequestPathRequirement::isVital)
+                            .map(need -> need.says() + ". " + need.hint())
+                            .collect(Collectors.joining(" ")));
+            notes.put("api", String.join("\n", interview.api()));
+            notes.put("tables", String.join("\n", interview.data()));
+        }
+        now.discussed().ifPresent(dive -> {
+            notes.put("strong answer", now.scale().fill(now.fitted(dive).strong()));
+            notes.put("pace", "After at most six questions about this, move on.");
+        });
+        now.openInvariant().ifPresent(invariant -> {
+            notes.put("strong answer", now.scale().fill(invariant.note()));
+            notes.put("pace", "After at most two questions about this, move on.");
+        });
+        notes.put(
+                "judge",
+                now.hasRun() && !now.design().hasChangedSinceRun()
+                        ? "“work” has what the simulator found. Explaining what it did and why is no help (0), as long as you don't name the fix."
+                        : "The current drawing hasn't been checked.");
+        return notes;
+    }
+
+    private static String whatMovingOnDoes(DesignSession now) {
+        if (now.review().pending().isPresent()) {
+            return "The program has said their design back, and asks its open questions itself. Just note their answers, and acknowledge a correction."
+                    + " Once they agree that it's right, or want to go on, moving on runs the simulation.";
+        }
+        if (now.results().takesPredictions()) {
+            return "It runs the simulation. Ask once for any prediction in listenFor that's missing, and move on as soon as they've given them all.";
+        }
+        if (now.discussed()
+                .filter(dive -> !dive.isGrowth() && now.results().failed(dive))
+                .isPresent()) {
+            return "It runs the simulation again if they've changed the design, in words or on the board, and otherwise opens the next question.";
+        }
+        return switch (now.step()) {
+            case CLARIFY, ESTIMATE -> "It opens the next stage. They may also start drawing at any time.";
+            case DESIGN -> "The program says their design back, and tests it. Move on when they say that it's done.";
+            case DEEP_DIVE, WRAP_UP ->
+                now.isWrappingUp() && now.openInvariant().isEmpty()
+                        ? "Nothing. They end the interview with a button."
+                        : "It opens the next question. Also move on once you have no more questions about this one.";
+        };
+    }
+
+    private static SequencedMap<String, String> topics(DesignSession now) {
+        var topics = new LinkedHashMap<String, String>();
+        Optional<DeepDiveQuestion> open = now.discussed();
+        if (open.isPresent()) {
+            String about = "Only for “%s”: "
+                    .formatted(now.scale().fill(now.fitted(open.get()).ask()));
+            TurnRequest.topics(AnswerType.DESIGN_DIVE.rubric(), now.level())
+                    .forEach((id, probe) -> topics.put(id, about + probe));
+        } else {
+            topics.put(DesignDiscussion.DESIGN, "How does the design work, and why this one?");
+        }
+        topics.put(DesignDiscussion.API, DesignAnswers.API_QUESTION);
+        topics.put(DesignDiscussion.DATA, DesignAnswers.DATA_QUESTION);
+        return topics;
+    }
+
+    private static String work(DesignSession now) {
+        List<String> parts = new ArrayList<>(List.of(now.drawing().strip()));
+        if (now.hasRun() || now.review().pending().isPresent()) {
+            now.design().understood().ifPresent(design -> {
+                parts.add("How the simulator runs it:\n" + new RouteWording(design, now.scale()).all());
+                design.decisions().forEach(each -> parts.add(each.sentence()));
+            });
+        }
+        now.discussed()
+                .ifPresent(dive -> now.results().last(dive).ifPresent(run -> {
+                    parts.add("Simulated: " + now.results().result(dive, run) + " "
+                            + now.results().cause(run));
+                    now.design()
+                            .drawn((_, _) -> {})
+                            .flatMap(design -> design.limit(run.outcome()))
+                            .ifPresent(parts::add);
+                }));
+        return String.join("\n", parts);
+    }
+
+    /// The note fields come first, so that the model can quote from them.
+    public static List<Exchange> conversation(DesignSession now, String message) {
+        List<Exchange> conversation = new ArrayList<>(DesignAnswers.noteFields(now));
+        List<String> asked = new ArrayList<>();
+        for (Line line : now.lines()) {
+            if (line.byCandidate()) {
+                conversation.add(new Exchange(String.join(" ", asked), line.words()));
+                asked.clear();
+            } else {
+                asked.add(line.words());
+            }
+        }
+        conversation.add(new Exchange(String.join(" ", asked), message));
+        return conversation;
+    }
+}

@@ -1,0 +1,103 @@
+package onsite.systemdesign.grading;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import onsite.systemdesign.DeepDiveQuestion;
+import onsite.systemdesign.DesignInterview;
+import onsite.systemdesign.MetricFormat;
+import onsite.systemdesign.faults.CandidateDesign;
+import onsite.systemdesign.grading.DesignScorecard.Flaw;
+import onsite.systemdesign.grading.DesignScorecard.Row;
+import onsite.systemdesign.grading.DesignScorecard.Topic;
+import onsite.systemdesign.session.DesignSession;
+import onsite.systemdesign.session.DesignSession.DiveRun;
+
+/// Scores the candidate's predictions of simulation results.
+final class PredictionScorer {
+    private static final String LATENCY =
+            "Add up the parts that a request waits for. Their p99 is several times their average, and far more once one is nearly full.";
+
+    private final DesignSession session;
+    private final DesignInterview interview;
+    private final CandidateDesign drawing;
+
+    PredictionScorer(DesignSession session, CandidateDesign drawing) {
+        this.session = session;
+        this.drawing = drawing;
+        interview = session.interview();
+    }
+
+    /// Only the first run counts: after that, the result is known.
+    Row row() {
+        List<DeepDiveQuestion> dives = new ArrayList<>(interview.faults());
+        interview.deepDives().stream()
+                .filter(DeepDiveQuestion::isGrowth)
+                .findFirst()
+                .ifPresent(dives::add);
+        List<Flaw> surprises = dives.stream()
+                .flatMap(dive -> surprise(session.runs().firstAsked(dive)).stream())
+                .toList();
+        return new Row(
+                Topic.PREDICTIONS,
+                dives.size() - surprises.size(),
+                dives.size(),
+                surprises.isEmpty()
+                        ? "You predicted both faults and the first bottleneck."
+                        : surprises.stream().map(Flaw::measured).collect(Collectors.joining("\n")),
+                Flaw.first(surprises));
+    }
+
+    private Optional<Flaw> surprise(DeepDiveQuestion dive) {
+        String advice =
+                "Before each run, multiply requests per second by seconds per request. That's how many are in flight at once.";
+        Optional<DiveRun> first = session.runs().first(dive);
+        if (first.isEmpty()) {
+            return Optional.of(unpredicted(session.fitted(dive), advice));
+        }
+        DiveRun run = first.get();
+        List<DeepDiveQuestion.Prediction> wrong = dive.predict().stream()
+                .filter(each -> !PredictionComparison.isClose(each, dive, run, session))
+                .toList();
+        if (wrong.isEmpty()) {
+            return Optional.empty();
+        }
+        DeepDiveQuestion.Prediction prediction = wrong.getFirst();
+        if (dive.isGrowth()) {
+            advice = drawing.limit(run.outcome()).orElse(dive.strong());
+        } else if (prediction.measure() == DeepDiveQuestion.Measure.LATENCY) {
+            advice = LATENCY;
+        }
+        String measured = describeMiss(dive, prediction, run);
+        return Optional.of(new Flaw("One of your predictions was off.", measured, advice, run.at()));
+    }
+
+    private String describeMiss(DeepDiveQuestion dive, DeepDiveQuestion.Prediction prediction, DiveRun run) {
+        if (dive.isGrowth()) {
+            String template = "As traffic grows, the bottleneck is {bottleneck}, at {capacity} requests a second.";
+            return session.scale().fill(template, MetricFormat.words(run.outcome()));
+        }
+        String expected = PredictionComparison.typed(prediction, run);
+        if (expected.isBlank()) {
+            return "You didn't predict what happened when " + dive.happened() + ".";
+        }
+        DeepDiveQuestion.Measure measure = prediction.measure();
+        String actual = MetricFormat.measured(run.outcome(), measure);
+        if (measure == DeepDiveQuestion.Measure.LATENCY && run.outcome().errors() > PredictionComparison.FAILING) {
+            actual += " for the requests that succeeded";
+        }
+        return "When %s, you expected %s %s. It was %s.".formatted(dive.happened(), measure.noun(), expected, actual);
+    }
+
+    private Flaw unpredicted(DeepDiveQuestion dive, String advice) {
+        String what = dive.isGrowth() ? "what maxes out first" : "what happened when " + dive.happened();
+        return session.runs().tried(dive)
+                ? new Flaw(
+                        "A part was missing.",
+                        "A part was missing, so we couldn't test " + what + ".",
+                        "Add the part, then predict the run again.",
+                        session.latest())
+                : new Flaw("You skipped a prediction.", "You didn't predict " + what + ".", advice, session.latest());
+    }
+}

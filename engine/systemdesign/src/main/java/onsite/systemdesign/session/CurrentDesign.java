@@ -1,0 +1,90 @@
+package onsite.systemdesign.session;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import onsite.catalog.yaml.ErrorSink;
+import onsite.simulation.design.Architecture;
+import onsite.systemdesign.compat.LiteralDrawings;
+import onsite.systemdesign.drawing.DiagramShapeExtractor;
+import onsite.systemdesign.faults.CandidateDesign;
+import onsite.systemdesign.routes.StatedRoutes;
+import onsite.systemdesign.routes.UnderstoodDesign;
+
+/// The design of one interview as it stands: the drawing, and what the candidate has said about it.
+public final class CurrentDesign {
+
+    private final DesignSession session;
+    private final DesignProgress progress;
+
+    /// Reading a drawing takes milliseconds, and a page needs the result many times.
+    private final Map<List<Object>, Optional<UnderstoodDesign>> understood = new ConcurrentHashMap<>();
+
+    CurrentDesign(DesignSession session, DesignProgress progress) {
+        this.session = session;
+        this.progress = progress;
+    }
+
+    /// Returns the design, ready to simulate; empty if it's invalid.
+    public Optional<CandidateDesign> drawn(ErrorSink mistakes) {
+        if (!session.rules().takesNotes()) {
+            return new LiteralDrawings(session.interview(), session.scale())
+                    .read(progress.drawing, session.interpretsDrawings(), mistakes);
+        }
+        return understood()
+                .or(() -> UnderstoodDesign.of(
+                        progress.drawing, progress.stated, session.interview(), session.scale(), mistakes))
+                .map(design -> design.design()
+                        .missing(session.review().unanswered(design))
+                        .missing(progress.unbacked));
+    }
+
+    /// Empty if the drawing is invalid, or the interview ended under earlier rules.
+    public Optional<UnderstoodDesign> understood() {
+        return session.rules().takesNotes() ? understood(progress.drawing, progress.stated) : Optional.empty();
+    }
+
+    private Optional<UnderstoodDesign> understood(String drawing, StatedRoutes stated) {
+        return understood.computeIfAbsent(
+                List.of(drawing, stated),
+                _ -> UnderstoodDesign.of(drawing, stated, session.interview(), session.scale(), (_, _) -> {}));
+    }
+
+    /// The calls by request type, with only the candidate's own settings. Empty if the drawing is invalid.
+    public Optional<Architecture> asMeant() {
+        return session.rules().takesNotes()
+                ? understood().map(UnderstoodDesign::asMeant)
+                : new LiteralDrawings(session.interview(), session.scale()).asDrawn(progress.drawing);
+    }
+
+    /// Whether another run would simulate a different design than the last one.
+    public boolean hasChangedSinceRun() {
+        Optional<Architecture> then = progress.lastRun
+                .flatMap(run -> understood(run.drawing(), run.stated()))
+                .map(UnderstoodDesign::asMeant);
+        return !then.equals(asMeant());
+    }
+
+    /// What a repair has to know about the design, besides its drawing.
+    public List<DesignEvent> eventsForRepair() {
+        List<DesignEvent> copied = new ArrayList<>();
+        understood().ifPresent(design -> {
+            design.routes().forEach((request, steps) -> {
+                if (design.meant().isStated(request)) {
+                    copied.add(new DesignEvent.Walk(new DesignEvent.Route(request, steps)));
+                }
+            });
+            progress.stated.decisions().forEach(each -> copied.add(new DesignEvent.Settle(each)));
+            copied.add(session.review().confirmation(false));
+        });
+        return copied;
+    }
+
+    public boolean hasDrawn() {
+        return DiagramShapeExtractor.of(progress.drawing)
+                .map(shapes -> !shapes.isEmpty())
+                .orElse(true);
+    }
+}

@@ -1,0 +1,435 @@
+package onsite.systemdesign.session;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import onsite.coach.session.TimedEvent;
+import onsite.interviewer.Line;
+import onsite.interviewer.Move;
+import onsite.interviewer.Observation;
+import onsite.interviewer.Reply;
+import onsite.interviewer.Topic;
+import onsite.rubrics.Turn.Probe;
+import onsite.systemdesign.DeepDiveQuestion;
+import onsite.systemdesign.DesignInterview;
+import onsite.systemdesign.HiddenRequirement;
+import onsite.systemdesign.Invariant;
+import onsite.systemdesign.WalkthroughQuiz;
+import onsite.systemdesign.compat.DesignRuleVersion;
+import onsite.systemdesign.compat.MatchedMessage;
+import onsite.systemdesign.compat.MatchedMessageReplies;
+import onsite.systemdesign.drawing.DiagramLayout;
+import onsite.systemdesign.drawing.DiagramShapeExtractor;
+import onsite.systemdesign.routes.Decision;
+import onsite.systemdesign.session.DesignSession.DiveRun;
+
+/// Applies an interview's events in order: records the candidate's work, moves between phases, and has the
+/// [DesignInterviewer] respond.
+final class DesignEventReplayer {
+    /// A model's question that moving on answers.
+    private static final Pattern OFFER = Pattern.compile(
+            "(?i)\\b(?:move on|next question|wrap up|anything else|ready|questions for me|a hint)\\b[^.?]*\\?$");
+
+    private final DesignSession session;
+    private final DesignProgress progress;
+    private final DesignInterviewer interviewer;
+    private final DesignEvent.Begin first;
+    private final DesignInterview interview;
+    private final DesignDiscussion discussion;
+    private final RouteRecorder routes;
+    private final MatchedMessageReplies oldReplies = new MatchedMessageReplies();
+
+    DesignEventReplayer(
+            DesignSession session, DesignProgress progress, DesignInterviewer interviewer, DesignEvent.Begin first) {
+        this.session = session;
+        this.progress = progress;
+        this.interviewer = interviewer;
+        this.first = first;
+        this.interview = session.interview();
+        this.discussion = session.discussion();
+        this.routes = new RouteRecorder(session, progress);
+    }
+
+    void replay(List<TimedEvent<DesignEvent>> events) {
+        withoutWithdrawn(events)
+                .forEach((position, event) ->
+                        session.transcript().during(position, position == 0 ? this::begin : () -> apply(event)));
+    }
+
+    private void begin() {
+        if (session.isRepair()) {
+            progress.step = DesignPhase.DESIGN;
+            progress.current = interview.dive(first.dive());
+            interviewer.say(progress.current
+                            .map(dive -> session.fitted(dive).ask() + " ")
+                            .orElse("") + "Fix your design first.");
+        } else {
+            interviewer.say(interview.opening());
+        }
+    }
+
+    /// By their positions.
+    private static SortedMap<Integer, TimedEvent<DesignEvent>> withoutWithdrawn(List<TimedEvent<DesignEvent>> events) {
+        var kept = new TreeMap<Integer, TimedEvent<DesignEvent>>();
+        for (int position = 0; position < events.size(); position++) {
+            if (events.get(position).event() instanceof DesignEvent.Withdraw) {
+                withdrawLatest(kept);
+            }
+            kept.put(position, events.get(position));
+        }
+        return kept;
+    }
+
+    /// Removes the latest message, and whatever the interviewer has said since, unless it helped.
+    private static void withdrawLatest(SortedMap<Integer, TimedEvent<DesignEvent>> events) {
+        for (int position : List.copyOf(events.reversed().keySet())) {
+            TimedEvent<DesignEvent> timed = Objects.requireNonNull(events.get(position));
+            DesignEvent event = timed.event();
+            if (event instanceof DesignEvent.Talk talk && talk.reply().help() > 0) {
+                Reply help = talk.reply().withFacts(List.of()).withAnswer("");
+                events.put(position, new TimedEvent<>(DesignEvent.Talk.unprompted(help), timed.at()));
+            } else if (event instanceof DesignEvent.Talk
+                    || event instanceof DesignEvent.Say
+                    || event instanceof DesignEvent.Dictate
+                    || isFromMessage(event)) {
+                events.remove(position);
+            }
+            if (event.isMessage()) {
+                return;
+            }
+        }
+    }
+
+    private static boolean isFromMessage(DesignEvent event) {
+        return switch (event) {
+            case DesignEvent.Observe(Observation.Prediction prediction) ->
+                !prediction.evidence().quote().isEmpty();
+            case DesignEvent.Observe _, DesignEvent.Trace _ -> true;
+            case DesignEvent.Settle(Decision decision) ->
+                !decision.evidence().quote().isEmpty();
+            default -> false;
+        };
+    }
+
+    /// A reader needs a mock round. Without one, the multiple-choice questions still count.
+    private void upgrade() {
+        boolean wasInQuiz = progress.step == DesignPhase.DEEP_DIVE
+                && session.walkthrough().open().isPresent();
+        progress.rules = session.isRepair() ? DesignRuleVersion.REPAIR : DesignRuleVersion.CURRENT;
+        if (progress.atPeak.isEmpty()) {
+            progress.frozen = Optional.empty();
+        }
+        progress.needsReader |= !session.mockRound().isEmpty();
+        if (wasInQuiz && progress.needsReader) {
+            askNextQuestion();
+        }
+    }
+
+    private void apply(TimedEvent<DesignEvent> timed) {
+        if (!session.isOver()) {
+            progress.latest = timed.at();
+        }
+        switch (timed.event()) {
+            case DesignEvent.Begin _, DesignEvent.Withdraw _ -> {}
+            case DesignEvent.Upgrade _ -> upgrade();
+            case DesignEvent.Talk talk -> talk(talk);
+            case DesignEvent.Say(MatchedMessage message) -> convert(message);
+            case DesignEvent.Estimate(String id, String text) -> {
+                progress.observations.dismiss(id);
+                estimate(id, text);
+            }
+            case DesignEvent.Observe(Observation observation) -> observe(observation);
+            case DesignEvent.Accept _ -> accept();
+            case DesignEvent.Dismiss(String id) -> progress.observations.dismiss(id);
+            case DesignEvent.Trace trace -> routes.trace(trace);
+            case DesignEvent.Walk(DesignEvent.Route route) ->
+                progress.stated = progress.stated.walked(route.request(), route.steps(), progress.drawing);
+            case DesignEvent.Settle(Decision decision) -> routes.settle(decision);
+            case DesignEvent.Review(DesignEvent.Trial then, String words) -> {
+                progress.pendingTrial = Optional.of(then);
+                session.transcript().add(Line.of(Reply.about(Move.SPEAK, ReadBack.TOPIC, words)));
+            }
+            case DesignEvent.Confirm confirmed -> {
+                accept();
+                routes.confirm(confirmed);
+            }
+            case DesignEvent.Dictate(String id, String text) -> estimate(id, text);
+            case DesignEvent.Draw(String text) -> draw(text);
+            case DesignEvent.Note(String api, String data) -> progress.written.putAll(Map.of("api", api, "data", data));
+            case DesignEvent.Go(DesignPhase to) -> moveTo(to);
+            case DesignEvent.Choose choice -> {
+                session.practice().hear(choice);
+                session.walkthrough().hear(choice).ifPresent(answer -> {
+                    interviewer.hearChoice(answer);
+                    askNextQuestion();
+                });
+            }
+            case DesignEvent.Run run -> recordRun(run);
+            case DesignEvent.Next _ -> next();
+            case DesignEvent.Measure measure -> progress.measure = measure;
+            case DesignEvent.End ended -> progress.end = Optional.of(ended);
+            case DesignEvent.Rehearse _ -> progress.isRehearsal = true;
+            case DesignEvent.Guess guessed -> progress.guess = Optional.of(guessed.guess());
+        }
+    }
+
+    private void observe(Observation observation) {
+        switch (observation) {
+            case Observation.Estimate estimate
+            when !session.sheet().areEstimatesFrozen() -> {
+                progress.observations.add(estimate);
+                if (estimate.evidence().counts()) {
+                    estimate(estimate.id(), estimate.calculation());
+                }
+            }
+            case Observation.Prediction prediction -> {
+                if (interview
+                        .dive(prediction.dive())
+                        .filter(progress.runs::hasShown)
+                        .isEmpty()) {
+                    progress.observations.add(prediction);
+                }
+            }
+            case Observation.Description description -> progress.observations.add(description);
+            default -> {}
+        }
+    }
+
+    private void accept() {
+        progress.observations.confirm().forEach(each -> estimate(each.id(), each.calculation()));
+    }
+
+    private void next() {
+        progress.pendingTrial = Optional.empty();
+        Optional<Invariant> open = session.openInvariant();
+        if (open.isPresent()) {
+            progress.passed.add(open.get().topic());
+            wrapUp();
+            return;
+        }
+        progress.current.ifPresent(dive -> progress.passed.add(dive.id()));
+        askNextQuestion();
+    }
+
+    /// Asks about the next invariant, or else the closing question.
+    private void wrapUp() {
+        progress.wrappedUp = progress.wrappedUp.or(() -> Optional.of(progress.latest));
+        progress.invariant =
+                session.invariants().stream().filter(this::needsAsking).findFirst();
+        interviewer.say(progress.invariant.map(it -> it.question(session)).orElse(DesignInterviewer.WRAP_UP));
+    }
+
+    private boolean needsAsking(Invariant invariant) {
+        if (progress.passed.contains(invariant.topic()) || session.isAnswered(invariant)) {
+            return false;
+        }
+        boolean wasDiscussed = invariant
+                .dive()
+                .flatMap(interview::dive)
+                .filter(dive -> !session.answer(dive).isEmpty())
+                .isPresent();
+        boolean wasJustSkipped = invariant
+                .dive()
+                .flatMap(interview::dive)
+                .filter(dive -> dive.event().isEmpty() && discussion.wasAsked(dive))
+                .isPresent();
+        boolean wasSaidEarly = progress.observations.isDescribed(invariant.topic());
+        return !(wasDiscussed || wasJustSkipped || wasSaidEarly)
+                || invariant.risk(session).isPresent();
+    }
+
+    private void talk(DesignEvent.Talk talk) {
+        Reply reply = talk.reply();
+        progress.asked.addAll(reply.facts());
+        if (talk.isMessage()) {
+            file(talk.text(), !talk.explains(), talk.covered());
+        }
+        session.transcript().add(talk, progress.latest);
+        boolean modelAsks = !reply.model().isEmpty()
+                && reply.help() == 0
+                && reply.words().endsWith("?")
+                && !OFFER.matcher(reply.words()).find();
+        boolean challenges = reply.move() == Move.CHALLENGE && progress.step == DesignPhase.DEEP_DIVE;
+        if (talk.explains() && (modelAsks || challenges)) {
+            discussion.awaitReply(session.scope(), session.phase(), reply.words());
+        }
+        noteProbe(reply);
+    }
+
+    private void noteProbe(Reply reply) {
+        if (reply.move() == Move.PROBE && reply.topic() instanceof Topic.Criterion criterion) {
+            discussion.probed(session.scope(), session.phase(), new Probe(criterion.id(), reply.words()));
+        }
+    }
+
+    private void convert(MatchedMessage message) {
+        boolean afterMenu = session.lines().getLast().topic() instanceof Topic.Guess;
+        progress.asked.addAll(message.facts());
+        file(message.text(), message.asks(), message.covered());
+        session.transcript().add(Line.candidate(message.text()));
+        var then = new MatchedMessageReplies.Moment(
+                progress.rules,
+                facts(message.facts()).map(HiddenRequirement::answer).collect(Collectors.joining(" ")),
+                facts(message.maybe()).map(fact -> fact.asks().getFirst()).toList(),
+                afterMenu,
+                session.scope(),
+                session.scale()::fill,
+                session::nextProbe);
+        for (Reply reply : oldReplies.to(message, then)) {
+            session.transcript().say(reply);
+            noteProbe(reply);
+        }
+    }
+
+    private Stream<HiddenRequirement> facts(List<String> ids) {
+        return interview.facts(session.level()).stream().filter(fact -> ids.contains(fact.id()));
+    }
+
+    /// Files a message under the current step and deep dive.
+    private void file(String text, boolean asks, List<String> covered) {
+        discussion.hear(text, asks, covered, session.lines().size(), session.phase(), session.scope());
+    }
+
+    private void estimate(String id, String text) {
+        if (session.sheet().areEstimatesFrozen()) {
+            return;
+        }
+        progress.estimates.put(id, text);
+        interviewer.noticeSlips(session.sheet().grades(), () -> session.sheet().groundwork(progress.estimates));
+    }
+
+    private void draw(String board) {
+        progress.board = board;
+        String text = DiagramLayout.without(board);
+        boolean onlyMoved = !text.equals(board) && text.strip().equals(progress.drawing.strip());
+        if (onlyMoved) {
+            return;
+        }
+        progress.drawing = text;
+        progress.current.ifPresent(dive -> discussion.drew(dive, text));
+        if (progress.rules.takesNotes()) {
+            progress.runs.forgetUntested();
+            progress.step = Collections.max(List.of(progress.step, DesignPhase.DESIGN));
+        } else {
+            beginDrawingWithGate();
+        }
+    }
+
+    private void beginDrawingWithGate() {
+        if (progress.step.compareTo(DesignPhase.DESIGN) < 0) {
+            moveTo(DesignPhase.DESIGN);
+        }
+        if (progress.step.compareTo(DesignPhase.DESIGN) >= 0 && progress.frozen.isEmpty()) {
+            progress.frozen = Optional.of(progress.snapshot());
+        }
+    }
+
+    private void moveTo(DesignPhase to) {
+        boolean movesForward = to.compareTo(progress.step) > 0;
+        boolean hasGate = !progress.rules.takesNotes();
+        progress.pendingTrial = Optional.empty();
+        boolean beginsDrawing =
+                hasGate && progress.step.compareTo(DesignPhase.DESIGN) < 0 && to.compareTo(DesignPhase.DESIGN) >= 0;
+        // Interviews without randomized numbers predate this check.
+        if (beginsDrawing
+                && progress.frozen.isEmpty()
+                && !first.numbers().isEmpty()
+                && session.gate().doubts(session.sheet().groundwork(progress.estimates))) {
+            progress.step = DesignPhase.ESTIMATE;
+            return;
+        }
+        if (to == DesignPhase.DEEP_DIVE
+                && progress.step == DesignPhase.DESIGN
+                && progress.atPeak
+                        .filter(run -> interviewer.objects(run, session.budget()))
+                        .isPresent()) {
+            return;
+        }
+        progress.step = to;
+        if (to == DesignPhase.DESIGN) {
+            progress.runs.forgetUntested();
+        }
+        if (hasGate
+                && to.compareTo(DesignPhase.DESIGN) >= 0
+                && !progress.drawing.isEmpty()
+                && progress.frozen.isEmpty()) {
+            progress.frozen = Optional.of(progress.snapshot());
+        }
+        if (movesForward && to == DesignPhase.DEEP_DIVE) {
+            remindOfNotes();
+            askNextQuestion();
+        } else if (movesForward && to == DesignPhase.WRAP_UP) {
+            wrapUp();
+        } else if (movesForward) {
+            interviewer.begin(to, progress.asked);
+        }
+    }
+
+    private void remindOfNotes() {
+        boolean drewTables = DiagramShapeExtractor.of(progress.drawing).orElse(List.of()).stream()
+                .anyMatch(shape -> !shape.setting("tables").isBlank());
+        boolean missing = Stream.of(DesignDiscussion.API, DesignDiscussion.DATA)
+                .filter(topic -> !(drewTables && topic.equals(DesignDiscussion.DATA)))
+                .anyMatch(topic -> session.written(topic).isBlank() && !session.isCovered(topic));
+        if (session.needsReader() && missing && discussion.dives().isEmpty()) {
+            interviewer.say(
+                    progress.rules.takesNotes()
+                            ? "If you haven't covered both your API and your tables, tell me about them before we finish."
+                            : "If you haven't given me both your API and your tables, write them down before we finish.");
+        }
+    }
+
+    private void askNextQuestion() {
+        Optional<WalkthroughQuiz.Question> open = session.walkthrough().open();
+        if (open.isPresent()) {
+            interviewer.say(open.get().ask());
+            return;
+        }
+        progress.current = interview.deepDives(session.level()).stream()
+                .filter(dive -> progress.runs.first(dive).isEmpty() && !progress.passed.contains(dive.id()))
+                .filter(dive -> dive.event().isPresent() || !session.isAnswered(dive))
+                .filter(session::isUnlocked)
+                .findFirst();
+        progress.current.ifPresentOrElse(dive -> interviewer.say(ask(dive)), this::wrapUp);
+    }
+
+    private String ask(DeepDiveQuestion dive) {
+        progress.wrappedUp = Optional.empty();
+        if (progress.observations.isDescribed(DesignDiscussion.topic(dive))) {
+            discussion.notice(DesignDiscussion.topic(dive));
+        }
+        return discussion.ask(session.fitted(dive), session.lines().size(), progress.drawing);
+    }
+
+    private void recordRun(DesignEvent.Run event) {
+        var run = new DiveRun(event.predicted(), event.outcome(), event.unmet(), progress.latest);
+        Optional<DeepDiveQuestion> dive = interview.dive(event.dive());
+        progress.pendingTrial = Optional.empty();
+        progress.lastRun = Optional.of(new DesignProgress.Version(
+                progress.drawing, progress.stated, discussion.messages().size()));
+        // A run that only finds a missing part shows no numbers.
+        if (progress.frozen.isEmpty()
+                && progress.rules.takesNotes()
+                && (dive.isPresent() || run.unmet().isEmpty())) {
+            progress.frozen = Optional.of(progress.snapshot());
+        }
+        if (dive.isEmpty()) {
+            progress.atPeak = Optional.of(run);
+            return;
+        }
+        progress.runs.add(dive.get(), run, () -> session.fitted(dive.get()));
+        discussion.dropProbe(event.dive());
+        progress.current = dive;
+        progress.step = DesignPhase.DEEP_DIVE; // where its result is shown
+        boolean failed = session.results().failed(dive.get(), run);
+        interviewer.comment(
+                dive.get(), run, failed, session.needsReader() && (failed || !session.isAnswered(dive.get())));
+    }
+}

@@ -1,0 +1,83 @@
+package onsite.systemdesign.session;
+
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import onsite.exercise.interview.Grade;
+import onsite.systemdesign.DeepDiveQuestion;
+import onsite.systemdesign.Invariant;
+import onsite.systemdesign.RequestPathRequirement;
+import onsite.systemdesign.compat.DesignRuleVersion;
+import onsite.systemdesign.drawing.DiagramLayout;
+import onsite.systemdesign.routes.StatedRoutes;
+import onsite.systemdesign.session.DesignSession.DiveRun;
+
+/// The candidate's work so far. [DesignEventReplayer] writes it, and [DesignSession] reads it.
+final class DesignProgress {
+    final Set<String> asked = new LinkedHashSet<>();
+    final Set<String> passed = new HashSet<>();
+    final Map<String, String> estimates = new LinkedHashMap<>();
+    final Map<String, String> written = new HashMap<>();
+    final DeepDiveRunHistory runs = new DeepDiveRunHistory();
+
+    final Observations observations = new Observations();
+
+    /// The ids of the open questions that the candidate has passed over.
+    final Set<String> skipped = new HashSet<>();
+
+    /// The digests of the routes that the candidate has last gone on with.
+    List<String> confirmedRoutes = List.of();
+
+    /// The requirements that only a model's notes meet, once a reader has rejected those.
+    List<RequestPathRequirement> unbacked = List.of();
+
+    DesignEvent.Measure measure = new DesignEvent.Measure(List.of(), Map.of());
+    StatedRoutes stated = StatedRoutes.NONE;
+    Optional<Traced> traced = Optional.empty();
+    Optional<DesignEvent.Trial> pendingTrial = Optional.empty();
+    Optional<Version> lastRun = Optional.empty();
+
+    DesignPhase step = DesignPhase.CLARIFY;
+    String drawing;
+    String board;
+    DesignRuleVersion rules;
+    boolean needsReader;
+    boolean isRehearsal;
+    Instant latest;
+    Optional<Snapshot> frozen = Optional.empty();
+    Optional<DiveRun> atPeak = Optional.empty();
+    Optional<DeepDiveQuestion> current = Optional.empty();
+    Optional<Invariant> invariant = Optional.empty();
+    Optional<Instant> wrappedUp = Optional.empty();
+    Optional<DesignEvent.End> end = Optional.empty();
+    Optional<Grade> guess = Optional.empty();
+
+    DesignProgress(DesignEvent.Begin first, Instant began) {
+        this.rules = DesignRuleVersion.of(first.conversation(), first.observations());
+        this.needsReader = first.reader();
+        this.drawing = DiagramLayout.without(first.drawing());
+        this.board = first.drawing();
+        this.latest = began;
+    }
+
+    /// The design at some moment.
+    ///
+    /// @param messages how many the candidate had sent
+    record Version(String drawing, StatedRoutes stated, int messages) {}
+
+    /// When a model last took notes on the design.
+    record Traced(String drawing, int messages, boolean examined) {}
+
+    /// The candidate's questions and estimates when they stopped counting.
+    record Snapshot(Set<String> asked, Map<String, String> estimates, Instant at) {}
+
+    Snapshot snapshot() {
+        return new Snapshot(Set.copyOf(asked), new LinkedHashMap<>(estimates), latest);
+    }
+}

@@ -1,0 +1,468 @@
+package onsite.systemdesign.session;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import onsite.coach.memory.Rating;
+import onsite.coach.session.SessionResult;
+import onsite.coach.session.SessionState;
+import onsite.coach.session.TimedEvent;
+import onsite.exercise.interview.Grade;
+import onsite.exercise.interview.Level;
+import onsite.interviewer.Line;
+import onsite.interviewer.SavedLines;
+import onsite.rubrics.Turn.Probe;
+import onsite.systemdesign.DeepDiveQuestion;
+import onsite.systemdesign.DesignInterview;
+import onsite.systemdesign.HiddenRequirement;
+import onsite.systemdesign.Invariant;
+import onsite.systemdesign.MetricFormat;
+import onsite.systemdesign.RequestPathRequirement;
+import onsite.systemdesign.ScaleParameters;
+import onsite.systemdesign.ScaleRandomizer;
+import onsite.systemdesign.WalkthroughQuiz;
+import onsite.systemdesign.compat.DesignRuleVersion;
+import onsite.systemdesign.compat.EstimateGate;
+import onsite.systemdesign.faults.DesignSimulator;
+import onsite.systemdesign.faults.FallbackFaultTarget;
+import onsite.systemdesign.faults.FaultFactory;
+import onsite.systemdesign.faults.SimulationOutcome;
+import onsite.systemdesign.grading.DesignScorecard;
+import onsite.systemdesign.grading.FinalMeasurement;
+import onsite.systemdesign.grading.ModelClaims;
+import onsite.systemdesign.routes.Decision;
+
+/// The current state of one interview, for pages and graders to read. [DesignEventReplayer] rebuilds it from the
+/// interview's [DesignEvent]s.
+public final class DesignSession implements SessionState {
+    private static final int MINUTES_MAX = 600;
+
+    private final DesignInterview interview;
+    private final DesignEvent.Begin first;
+    private final Instant began;
+    private final Level level;
+    private final ScaleParameters scale;
+    private final DesignInterviewer interviewer;
+    private final EstimateGate gate;
+    private final DesignDiscussion discussion;
+    private final DesignTranscript transcript;
+    private final WalkthroughQuiz walkthrough;
+    private final WalkthroughQuiz practice;
+    private final WalkthroughQuiz noQuiz = new WalkthroughQuiz(List.of(), 0);
+    private final DesignProgress progress;
+    private final List<TimedEvent<DesignEvent>> events;
+    private final SavedLines saved;
+    private final CurrentDesign design;
+
+    /// @param predicted the candidate's predictions, by metric name
+    /// @param unmet a hint about a [RequestPathRequirement] that the design didn't meet, or empty
+    public record DiveRun(Map<String, String> predicted, SimulationOutcome outcome, String unmet, Instant at) {}
+
+    /// An interview of which no lines have been saved.
+    public DesignSession(DesignInterview interview, List<TimedEvent<DesignEvent>> events) {
+        this(interview, events, SavedLines.NONE);
+    }
+
+    /// @param events the first must be a [DesignEvent.Begin]
+    public DesignSession(DesignInterview interview, List<TimedEvent<DesignEvent>> events, SavedLines saved) {
+        this.interview = interview;
+        this.events = List.copyOf(events);
+        this.saved = saved;
+        transcript = new DesignTranscript(saved);
+        first = (DesignEvent.Begin) events.getFirst().event();
+        began = events.getFirst().at();
+        level = first.level().orElse(Level.SENIOR);
+        scale = interview.scale(level).with(ScaleRandomizer.read(first.numbers()));
+        progress = new DesignProgress(first, began);
+        design = new CurrentDesign(this, progress);
+        interviewer = new DesignInterviewer(interview, level, scale, progress, transcript);
+        gate = new EstimateGate(interview, level, interviewer::say);
+        discussion = new DesignDiscussion(level);
+        walkthrough = new WalkthroughQuiz(
+                interview.walkthrough().stream()
+                        .filter(it -> first.walkthrough().contains(it.id()))
+                        .toList(),
+                first.seed().hashCode());
+        practice = new WalkthroughQuiz(interview.walkthrough(), first.seed().hashCode());
+
+        new DesignEventReplayer(this, progress, interviewer, first).replay(events);
+    }
+
+    /// Rewords a deep dive to match the current design.
+    public DeepDiveQuestion fitted(DeepDiveQuestion dive) {
+        return dive.event()
+                .filter(FaultFactory::killsCaches)
+                .flatMap(_ -> design().drawn((_, _) -> {}))
+                .flatMap(it -> FallbackFaultTarget.forCache(it.architecture()))
+                .map(part -> dive.withoutCache(MetricFormat.label(part.name())))
+                .or(() ->
+                        interpretsDrawings() ? FaultWording.of(this, dive).map(FaultWording::fitted) : Optional.empty())
+                .orElse(dive);
+    }
+
+    public boolean interpretsDrawings() {
+        return rules().interpretsDrawings() || isRepair();
+    }
+
+    /// A sentence that names the parts that the open deep dive's fault hits.
+    public Optional<String> faultTargets() {
+        return discussed().flatMap(dive -> FaultWording.of(this, dive)).flatMap(FaultWording::targets);
+    }
+
+    /// Empty for repairs, and for older interviews.
+    public List<Invariant> invariants() {
+        if (!rules().asksEverything()) {
+            return List.of();
+        }
+        Stream<Invariant> lag = design().understood().stream()
+                .flatMap(design -> design.replicasRead().stream())
+                .limit(1)
+                .map(Invariant::aboutLagOf);
+        return Stream.concat(interview.notes().invariants().stream(), lag).toList();
+    }
+
+    /// The invariant that the interviewer is asking about, at the start of the wrap-up.
+    public Optional<Invariant> openInvariant() {
+        return isWrappingUp() ? progress.invariant : Optional.empty();
+    }
+
+    public boolean isAnswered(Invariant invariant) {
+        return !discussion.said(it -> it.dive().equals(invariant.topic())).isEmpty();
+    }
+
+    /// Some deep dives are only asked after the design has failed another one.
+    public boolean isUnlocked(DeepDiveQuestion dive) {
+        return dive.after()
+                .map(after ->
+                        interview.dive(after.failed()).filter(results()::failed).isPresent())
+                .orElse(true);
+    }
+
+    /// The time on the clock when the candidate left the deep dives.
+    public Duration usedBeforeWrapUp() {
+        return Duration.between(began, progress.wrappedUp.orElse(progress.latest));
+    }
+
+    public DeepDiveRunHistory runs() {
+        return progress.runs;
+    }
+
+    public DesignDiscussion discussion() {
+        return discussion;
+    }
+
+    /// The multiple-choice questions that count for the score. Only an interview without a reader has any.
+    public WalkthroughQuiz walkthrough() {
+        return needsReader() ? noQuiz : walkthrough;
+    }
+
+    /// The multiple-choice questions of an interview with a reader, which decide nothing.
+    public WalkthroughQuiz practice() {
+        return needsReader() ? practice : noQuiz;
+    }
+
+    /// Whether the candidate read the worked design first, so that they get no vote.
+    public boolean isRehearsal() {
+        return progress.isRehearsal;
+    }
+
+    /// Whether its vote waits for a reader. False for repairs, and for interviews that predate readers.
+    public boolean needsReader() {
+        return progress.needsReader;
+    }
+
+    /// Completes “before”, for the moment up to which questions and estimates count.
+    public String deadline(String ofEarlierRules) {
+        return rules().takesNotes() ? "the first simulation" : ofEarlierRules;
+    }
+
+    public Set<String> countedQuestions() {
+        return progress.frozen.orElseGet(progress::snapshot).asked();
+    }
+
+    public Instant frozenAt() {
+        return progress.frozen.orElseGet(progress::snapshot).at();
+    }
+
+    /// The same interview, as if a model had noted no setting that helps the design.
+    public DesignSession withoutNotedSettings() {
+        return without(new ModelClaims(this).settings(), FinalMeasurement.unnotedOutcomes(progress.measure));
+    }
+
+    /// The same interview without these settings, and with these final outcomes.
+    public DesignSession without(List<Decision> settings, Map<String, SimulationOutcome> outcomes) {
+        var plain = new DesignSession(interview, events, saved);
+        plain.progress.stated = progress.stated.without(settings::contains);
+        plain.progress.measure = new DesignEvent.Measure(List.of(), outcomes);
+        return plain;
+    }
+
+    /// The same interview, if the candidate's words don't say where the data goes.
+    public DesignSession withoutNotedWrites() {
+        var plain = new DesignSession(interview, events, saved);
+        plain.progress.unbacked = List.of(RequestPathRequirement.vital(
+                "What's read has been written",
+                "You never said how your data gets there.",
+                "For each write, say which store it goes to, and when the caller gets its answer."));
+        return plain;
+    }
+
+    public CurrentDesign design() {
+        return design;
+    }
+
+    public EstimateSheet sheet() {
+        return new EstimateSheet(this, progress);
+    }
+
+    public DiveResults results() {
+        return new DiveResults(this, progress);
+    }
+
+    /// Whether an estimate has to come from the interview's numbers.
+    boolean needsGroundwork() {
+        return first.groundwork();
+    }
+
+    public ReadBack review() {
+        return new ReadBack(this, progress);
+    }
+
+    public Observations observations() {
+        return progress.observations;
+    }
+
+    /// Whether the candidate has dealt with a topic in words.
+    public boolean isCovered(String topic) {
+        return discussion.noticed(topic)
+                || progress.observations.description(topic).isPresent();
+    }
+
+    int countExplanations() {
+        return (int) discussion.messages().stream()
+                .filter(message -> !message.asks())
+                .count();
+    }
+
+    /// The outcomes of the [FinalMeasurement]; empty until the interview has ended.
+    public Map<String, SimulationOutcome> measured() {
+        return FinalMeasurement.outcomes(progress.measure);
+    }
+
+    public DesignEvent.Measure measurements() {
+        return progress.measure;
+    }
+
+    public Optional<SimulationOutcome> measuredPeak() {
+        return Optional.ofNullable(measured().get(DesignSimulator.PEAK));
+    }
+
+    public boolean hasRun() {
+        return progress.atPeak.isPresent();
+    }
+
+    /// Dollars per month.
+    public double budget() {
+        return interview.objectives().cost().map(it -> it.limit(scale)).orElse(Double.POSITIVE_INFINITY);
+    }
+
+    public DesignInterview interview() {
+        return interview;
+    }
+
+    public Level level() {
+        return level;
+    }
+
+    public ScaleParameters scale() {
+        return scale;
+    }
+
+    public DesignPhase step() {
+        return progress.step;
+    }
+
+    public List<Line> lines() {
+        return transcript.all().lines();
+    }
+
+    public DesignTranscript transcript() {
+        return transcript;
+    }
+
+    /// Those of today, unless it ended in an earlier version.
+    public DesignRuleVersion rules() {
+        return progress.rules;
+    }
+
+    /// Whether it began in an earlier version, and needs a [DesignEvent.Upgrade] to go on.
+    public boolean isOutdated() {
+        return !isOver() && !rules().takesNotes();
+    }
+
+    public boolean wasUpgraded() {
+        return rules() != DesignRuleVersion.of(first.conversation(), first.observations());
+    }
+
+    /// Whether the strong answers wait for the reader's follow-up questions.
+    public boolean withholdsAnswers() {
+        return rules().withholdsAnswers();
+    }
+
+    /// The id of the open deep dive or invariant; empty if there is none.
+    public String scope() {
+        return discussed()
+                .map(DeepDiveQuestion::id)
+                .or(() -> openInvariant().map(Invariant::topic))
+                .orElse("");
+    }
+
+    /// The phase that a message belongs to now.
+    DesignPhase phase() {
+        if (openInvariant().isPresent()) {
+            return DesignPhase.DEEP_DIVE;
+        }
+        return isWrappingUp() ? DesignPhase.WRAP_UP : progress.step;
+    }
+
+    /// The next follow-up question in the current deep dive or step.
+    public Optional<Probe> nextProbe(Set<String> alsoCovered, Optional<Probe> proposed, int limit) {
+        return discussion.nextProbe(scope(), phase(), alsoCovered, proposed, limit);
+    }
+
+    EstimateGate gate() {
+        return gate;
+    }
+
+    public DesignInterviewer interviewer() {
+        return interviewer;
+    }
+
+    /// The facts that the candidate asked for, or was told anyway.
+    public List<HiddenRequirement> confirmed() {
+        return interview.facts(level).stream()
+                .filter(fact -> isRepair()
+                        || progress.asked.contains(fact.id())
+                        || gate.told(fact)
+                        || fact.essential() && progress.step != DesignPhase.CLARIFY)
+                .toList();
+    }
+
+    /// The design without positions, so moving a part doesn't change it.
+    public String drawing() {
+        return progress.drawing;
+    }
+
+    /// The design with its positions, for showing and editing it.
+    public String board() {
+        return progress.board;
+    }
+
+    /// Returns a note, or an empty string.
+    ///
+    /// @param what `api` or `data`
+    public String written(String what) {
+        return progress.written.getOrDefault(what, "");
+    }
+
+    /// Returns what the candidate said in the wrap-up, or an empty string.
+    public String tradeOffs() {
+        return discussion.said(message -> message.phase() == DesignPhase.WRAP_UP);
+    }
+
+    /// Returns the candidate's explanation in a deep dive, or an empty string.
+    public String answer(DeepDiveQuestion dive) {
+        return discussion.said(message -> message.dive().equals(dive.id()));
+    }
+
+    public boolean isAnswered(DeepDiveQuestion dive) {
+        return !discussion
+                .said(it -> it.dive().equals(dive.id()) && it.phase() == DesignPhase.DEEP_DIVE)
+                .isEmpty();
+    }
+
+    /// The question of the deep dive that's being discussed.
+    public Optional<DeepDiveQuestion> current() {
+        return progress.current;
+    }
+
+    /// The deep dive that a message is about now. It stays open while the candidate changes the drawing.
+    public Optional<DeepDiveQuestion> discussed() {
+        boolean isOpen = progress.step == DesignPhase.DEEP_DIVE || progress.step == DesignPhase.DESIGN;
+        return isOpen ? progress.current : Optional.empty();
+    }
+
+    /// The deep dives that were asked, as they were worded.
+    public List<DeepDiveQuestion> askedDives() {
+        return discussion.dives().stream()
+                .map(DesignDiscussion.AskedDive::wording)
+                .toList();
+    }
+
+    /// Whether a model noticed that the candidate dealt with a deep dive before it was asked.
+    public boolean covered(DeepDiveQuestion dive) {
+        return discussion.noticed(DesignDiscussion.topic(dive));
+    }
+
+    public boolean isWrappingUp() {
+        return progress.step == DesignPhase.WRAP_UP
+                || (progress.step == DesignPhase.DEEP_DIVE
+                        && progress.current.isEmpty()
+                        && walkthrough.open().isEmpty());
+    }
+
+    /// Whether this session fixes the design of a finished interview.
+    public boolean isRepair() {
+        return !first.drawing().isEmpty();
+    }
+
+    @Override
+    public String mockRound() {
+        return first.round();
+    }
+
+    @Override
+    public boolean isOver() {
+        return progress.end.isPresent();
+    }
+
+    @Override
+    public boolean isMeasured() {
+        return !storedPoints().isEmpty();
+    }
+
+    /// The points that were stored at the end; empty if it ended without a measurement.
+    public String storedPoints() {
+        return progress.end.map(DesignEvent.End::points).orElse("");
+    }
+
+    @Override
+    public Optional<Grade> guess() {
+        return progress.guess;
+    }
+
+    @Override
+    public SessionResult result() {
+        DesignScorecard marks = DesignScorecard.of(this);
+        Duration spent = Duration.ofMinutes(Math.clamp(used(progress.latest).toMinutes(), 1, MINUTES_MAX));
+        Rating rating = progress.isRehearsal && marks.rating() != Rating.AGAIN ? Rating.HARD : marks.rating();
+        return new SessionResult(marks.points(), marks.vote(), marks.headline(), rating, "", spent, progress.latest);
+    }
+
+    public Instant began() {
+        return began;
+    }
+
+    /// The time of the candidate's last action, at most the end of the interview.
+    public Instant latest() {
+        return progress.latest;
+    }
+
+    public Duration used(Instant now) {
+        return Duration.between(began(), isOver() ? progress.latest : now);
+    }
+}

@@ -1,0 +1,110 @@
+package onsite.systemdesign.session;
+
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.stream.IntStream;
+import onsite.interviewer.CountedHelp;
+import onsite.interviewer.Line;
+import onsite.interviewer.Reply;
+import onsite.interviewer.SaidLine;
+import onsite.interviewer.SavedLines;
+import onsite.interviewer.Topic;
+import onsite.interviewer.Transcript;
+
+/// The lines of an interview, and the help in them.
+///
+/// A [DesignEvent.Talk] holds its own words. What the interviewer says about any other event is worked out once, and
+/// is [#unsaved] until the caller has stored it. From then on, the stored lines take its place.
+public final class DesignTranscript {
+    private final List<Line> lines = new ArrayList<>();
+    private final List<Help> help = new ArrayList<>();
+    private final CountedHelp counted = new CountedHelp();
+    private final SavedLines saved;
+    private final List<SaidLine> unsaved = new ArrayList<>();
+
+    /// The position of the event that's being replayed, and its stored lines that are still to come.
+    private int event;
+
+    private final Deque<Line> due = new ArrayDeque<>();
+
+    /// @param counts whether it costs like a hint
+    public record Help(String words, Instant at, boolean nudge, boolean counts) {}
+
+    DesignTranscript(SavedLines saved) {
+        this.saved = saved;
+    }
+
+    /// Replays the event at this position.
+    void during(int position, Runnable replay) {
+        event = position;
+        saved.lines().stream().filter(each -> each.after() == position).forEach(each -> due.add(each.line()));
+        replay.run();
+        while (!due.isEmpty()) {
+            add(due.remove());
+        }
+    }
+
+    /// Adds what the interviewer says about the current event.
+    void say(Reply reply) {
+        if (event >= saved.events()) {
+            add(Line.of(reply));
+            unsaved.add(SaidLine.plain(event, "", Line.of(reply)));
+        } else if (!due.isEmpty()) {
+            add(due.remove());
+        }
+    }
+
+    void add(Line line) {
+        lines.add(line);
+    }
+
+    void add(DesignEvent.Talk talk, Instant at) {
+        Reply reply = talk.reply();
+        if (talk.isMessage()) {
+            add(Line.candidate(talk.text(), reply));
+        }
+        Line line = Line.of(reply, " ");
+        if (!line.words().isEmpty()) {
+            add(line);
+        } else if (!talk.isMessage()) {
+            finishSpeech();
+        }
+        if (reply.help() > 0) {
+            help.add(new Help(reply.words(), at, reply.help() == Reply.NUDGE, counted.add(reply)));
+        }
+    }
+
+    /// The interviewer heard the candidate out, and had nothing to say.
+    private void finishSpeech() {
+        all().unfinished().ifPresent(line -> lines.set(lines.size() - 1, Line.candidate(line.words())));
+    }
+
+    public Transcript all() {
+        return new Transcript(lines);
+    }
+
+    /// In order.
+    public List<SaidLine> unsaved() {
+        return List.copyOf(unsaved);
+    }
+
+    /// The index of the interviewer's latest line.
+    public int latest() {
+        return IntStream.range(0, lines.size())
+                .filter(i -> !lines.get(i).byCandidate())
+                .max()
+                .orElse(0);
+    }
+
+    /// In order.
+    public List<Help> help() {
+        return List.copyOf(help);
+    }
+
+    public boolean hasHinted(String hint) {
+        return all().has(Topic.Hint.of(hint));
+    }
+}

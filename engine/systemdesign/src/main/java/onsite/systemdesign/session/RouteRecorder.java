@@ -1,0 +1,68 @@
+package onsite.systemdesign.session;
+
+import java.util.List;
+import java.util.Optional;
+import onsite.interviewer.Evidence;
+import onsite.rubrics.Quotes;
+import onsite.systemdesign.routes.Decision;
+import onsite.systemdesign.routes.StatedRoutes;
+
+/// Records what the candidate has said, corrected and confirmed about their design.
+///
+/// Correcting a misunderstanding takes back the failed run that rested on it. Any other change is a fix, so the failed
+/// run stays.
+record RouteRecorder(DesignSession session, DesignProgress progress) {
+    void trace(DesignEvent.Trace trace) {
+        StatedRoutes before = progress.stated;
+        progress.stated = before.noted(trace.notes(), trace.source(), progress.drawing);
+        progress.traced = Optional.of(new DesignProgress.Traced(
+                progress.drawing, session.countExplanations(), trace.source() == Evidence.Source.NOTED));
+        if (progress.stated.decisions().stream().anyMatch(each -> wasOverlooked(each, before))) {
+            strikeFailedRun();
+        }
+    }
+
+    /// Whether the candidate had said it before the run, and the notes didn't have it.
+    private boolean wasOverlooked(Decision decision, StatedRoutes before) {
+        if (!decision.isByModel()
+                || before.decisions().stream()
+                        .anyMatch(old -> old.subject().overlaps(decision.subject())
+                                && old.value().equals(decision.value()))) {
+            return false;
+        }
+        List<String> saidBefore = session.discussion().messages().stream()
+                .limit(progress.lastRun.map(DesignProgress.Version::messages).orElse(0))
+                .map(DesignDiscussion.Message::text)
+                .toList();
+        return Quotes.isEvidence(decision.evidence().quote(), saidBefore);
+    }
+
+    void settle(Decision decision) {
+        boolean correctsNote = progress.stated.decisions().stream()
+                .anyMatch(old -> old.evidence().source() == Evidence.Source.NOTED
+                        && old.subject().overlaps(decision.subject())
+                        && !old.value().equals(decision.value()));
+        progress.stated = progress.stated.with(decision);
+        if (correctsNote && decision.evidence().equals(Evidence.ENTERED)) {
+            strikeFailedRun();
+        }
+    }
+
+    private void strikeFailedRun() {
+        boolean isSameDrawing = progress.lastRun
+                .filter(run -> run.drawing().equals(progress.drawing))
+                .isPresent();
+        if (isSameDrawing) {
+            progress.current.filter(session.results()::failed).ifPresent(progress.runs::strike);
+        }
+    }
+
+    void confirm(DesignEvent.Confirm confirmed) {
+        if (progress.pendingTrial.isPresent()) {
+            progress.stated = progress.stated.confirmed();
+        }
+        progress.pendingTrial = Optional.empty();
+        progress.confirmedRoutes = confirmed.routes();
+        progress.skipped.addAll(confirmed.skipped());
+    }
+}

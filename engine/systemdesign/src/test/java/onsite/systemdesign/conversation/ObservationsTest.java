@@ -1,0 +1,208 @@
+package onsite.systemdesign.conversation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import onsite.interviewer.Evidence;
+import onsite.interviewer.Observation;
+import onsite.systemdesign.Board;
+import onsite.systemdesign.Candidate;
+import onsite.systemdesign.DeepDiveQuestion;
+import onsite.systemdesign.HiddenRequirement;
+import onsite.systemdesign.Invariant;
+import onsite.systemdesign.estimates.Estimate;
+import onsite.systemdesign.grading.DesignAnswers;
+import onsite.systemdesign.grading.DesignScorecard;
+import onsite.systemdesign.routes.Decision;
+import onsite.systemdesign.session.DesignEvent;
+import onsite.systemdesign.session.DesignPhase;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// Estimates and predictions count whenever they're said, until a result shows.
+class ObservationsTest {
+    private static final String SOUND =
+            Board.of("API > DB").sized("API", 4).sized("DB", 3).text();
+    private static final String SAID =
+            "100 million clicks a day over 86,400 is about 1,150 a second, times 10 is 11,500 a second.";
+
+    private static Candidate clicks() {
+        return new Candidate("ad-clicks").conversing();
+    }
+
+    private static String note(String about, String value, String quote) {
+        return "{'about': '%s', 'value': '%s', 'quote': '%s'}".formatted(about, value, quote);
+    }
+
+    private static String load(Candidate candidate) {
+        return candidate.now().interview().estimates().stream()
+                .filter(Estimate::load)
+                .findFirst()
+                .orElseThrow()
+                .id();
+    }
+
+    private static boolean earnsLoad(Candidate candidate) {
+        return candidate.now().sheet().groundwork().hasLoad();
+    }
+
+    @Test
+    void anEstimateCountsWhileClarifyingAndIsNotAskedAgain() {
+        Candidate candidate = clicks();
+        candidate.isHeard(
+                SAID, note("estimate " + load(candidate), "100M / 86400 * 10 = 11500/s", "is 11,500 a second"));
+        assertThat(earnsLoad(candidate)).isTrue();
+        assertThat(candidate.goes(DesignPhase.ESTIMATE).heard()).doesNotContain("How many requests");
+    }
+
+    @Test
+    void aRuleOnlyProposesAnEstimateAndAYesConfirmsIt() {
+        Candidate candidate = clicks();
+        assertThat(candidate.talks(SAID)).startsWith("I have 11,");
+        assertThat(earnsLoad(candidate)).isFalse();
+        candidate.talks("Yes.");
+        assertThat(earnsLoad(candidate)).isTrue();
+    }
+
+    @Test
+    void aModelWithoutAnExamOnlyProposes() {
+        Candidate candidate = clicks();
+        candidate.tells(
+                SAID,
+                "{'say': '', 'heard': [%s]}"
+                        .formatted(note(
+                                "estimate " + load(candidate), "100M / 86400 * 10 = 11500/s", "is 11,500 a second")));
+        assertThat(earnsLoad(candidate)).isFalse();
+        assertThat(earnsLoad(candidate.does(new DesignEvent.Accept()))).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            It is a lot of traffic.          | a lot of traffic
+            It is a lot of traffic.          | is 11,500 a second
+            My guess is about 9,000 a second. | about 9,000 a second
+            """)
+    void anInventedNumberOrCalculationEarnsNothing(String said, String quote) {
+        for (String value : List.of("100M / 86400 * 10 = 11500/s", "100M / 86400 * 8 = 9000/s")) {
+            Candidate candidate = clicks();
+            assertThat(earnsLoad(candidate.isHeard(said, note("estimate " + load(candidate), value, quote))))
+                    .as(value)
+                    .isFalse();
+        }
+    }
+
+    @Test
+    void aFractionOfAnEarlierEstimateGetsANewReply() {
+        Candidate candidate = clicks().goes(DesignPhase.ESTIMATE);
+        String first = candidate.talks("Clicks are 26 million a day, over 86,400, times 10, so about 3,000 a second.");
+        assertThat(candidate.talks("Reports are one fiftieth of that, so about 60 a second."))
+                .contains("60/s")
+                .isNotEqualTo(first);
+    }
+
+    @Test
+    void anEstimateCountsAfterDrawingButNotAfterARun() {
+        Candidate early = clicks().draws(SOUND);
+        assertThat(earnsLoad(early.estimates(load(early), "100M / 86400 * 10"))).isTrue();
+
+        Candidate late = clicks().draws(SOUND).runs("", Map.of());
+        assertThat(late.estimates(load(late), "100M / 86400 * 10").now().sheet().estimates())
+                .isEmpty();
+    }
+
+    @Test
+    void aSkippedEstimateOnlyCostsItsOwnPoint() {
+        Candidate all = clicks().prepares().draws(SOUND).runsFaults().at(40);
+        Candidate none = clicks().asks(all.now().interview().facts().stream()
+                        .map(HiddenRequirement::id)
+                        .collect(Collectors.joining(" ")))
+                .draws(SOUND)
+                .runsFaults()
+                .at(40);
+        DesignScorecard with = all.ends();
+        DesignScorecard without = none.ends();
+        assertThat(without.works()).isTrue();
+        assertThat(without.vote()).isPresent();
+        assertThat(with.points() - without.points())
+                .isEqualTo(with.points(DesignScorecard.Topic.ESTIMATES))
+                .isEqualTo(3);
+    }
+
+    @Test
+    void aPredictionInWordsFreezesWithItsRun() {
+        Candidate candidate =
+                new Candidate("url-shortener").conversing().draws(SOUND).goes(DesignPhase.DEEP_DIVE);
+        DeepDiveQuestion dive = candidate.now().current().orElseThrow();
+        assertThat(candidate.talks("I'd expect 5% to fail, and a p99 of 40 ms."))
+                .endsWith("Shall I run it?");
+        Map<String, String> predicted = candidate.now().results().predictionsFor(dive);
+        assertThat(predicted).containsOnlyKeys("errors", "latency");
+
+        candidate
+                .runs(dive.id(), predicted)
+                .does(new DesignEvent.Observe(new Observation.Prediction(dive.id(), "errors", "0", Evidence.ENTERED)));
+        assertThat(candidate.now().observations().predicted(dive)).isEqualTo(predicted);
+    }
+
+    @Test
+    void anInvariantThatWasExplainedEarlyIsNotAsked() {
+        Candidate candidate = new Candidate("url-shortener").conversing().draws(SOUND);
+        Invariant first = candidate.now().invariants().getFirst();
+        candidate.isHeard("Codes come from a counter.", note(first.topic(), "A counter", "from a counter"));
+        assertThat(candidate.goes(DesignPhase.WRAP_UP).now().openInvariant()).isNotEqualTo(Optional.of(first));
+    }
+
+    @Test
+    void whatADeepDiveSaysAboutTheApiReachesItsReader() {
+        Candidate candidate =
+                clicks().draws(SOUND).goes(DesignPhase.DEEP_DIVE).says("Each link carries a signed impression ID.");
+        assertThat(DesignAnswers.of(candidate.now()).getFirst().words())
+                .contains("Each link carries a signed impression ID.");
+    }
+
+    private static Candidate askedForASize() {
+        Candidate candidate = new Candidate("booking-system")
+                .conversing()
+                .draws(Board.of("API > Postgres").text());
+        return candidate.does(candidate.now().review().begin(DesignEvent.Trial.PEAK));
+    }
+
+    private static List<String> sizes(Candidate candidate) {
+        return candidate.now().design().understood().orElseThrow().decisions().stream()
+                .map(Decision::value)
+                .toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            Let's say 4.                                                | 4
+            Two, one plus a standby.                                    | 2
+            I'd never run one machine for that, so make it 3 machines.  | 3
+            One correction: price changes don't go to the payment queue. |
+            """)
+    void onlyANumberThatIsGivenAsTheAnswerBecomesASize(String said, String size) {
+        Candidate candidate = askedForASize();
+        candidate.talks(said);
+        assertThat(sizes(candidate)).isEqualTo(size == null ? List.of() : List.of(size));
+    }
+
+    @Test
+    void aSizeCanBeSaidAgainAndALongerYesGoesOn() {
+        Candidate candidate = askedForASize();
+        candidate.talks("1");
+        candidate.talks("Three, a primary and two read replicas, so we survive losing the cache.");
+        assertThat(sizes(candidate)).containsExactly("3");
+        assertThat(candidate.talks("Yes, go ahead and run it.")).isEqualTo("Okay.");
+        assertThat(candidate.talks("Yes, but the arrow is wrong.")).contains("Correct it");
+    }
+
+    @Test
+    void aMissingEstimateIsHeardByItsNameAtAnyStage() {
+        assertThat(askedForASize().talks("Bookings at peak is 21 a second, like I said."))
+                .startsWith("I have 21/s for “Bookings at peak.”");
+    }
+}

@@ -1,0 +1,155 @@
+package onsite.systemdesign.session;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import onsite.rubrics.Answer;
+import onsite.rubrics.Exchange;
+import onsite.rubrics.Turn;
+import onsite.systemdesign.Candidate;
+import onsite.systemdesign.DesignInterview;
+import onsite.systemdesign.DesignNotes;
+import onsite.systemdesign.compat.MatchedMessage;
+import onsite.systemdesign.conversation.DesignTurns;
+import onsite.systemdesign.grading.DesignAnswers;
+import org.junit.jupiter.api.Test;
+
+/// What the interviewer makes of the candidate's words, and which of them reach the reader.
+class DesignDiscussionTest {
+    private static final String CACHED = """
+            components:
+              web: {kind: service, machines: 2, calls: [cache]}
+              cache: {kind: cache, machines: 2, misses: [db]}
+              db: {kind: database, machines: 2}
+            """;
+    private static final String BLOCKS = "Each server takes a block of numbers.";
+
+    private final Candidate candidate = new Candidate("url-shortener", "links=200000 budget=5500");
+
+    private Candidate draws() {
+        return candidate.prepares().draws(CACHED);
+    }
+
+    private List<Answer> answers() {
+        return DesignAnswers.of(candidate.now());
+    }
+
+    @Test
+    void noMenuFollowedAMenuInAnOlderInterview() {
+        var unclear = Candidate.matched("Peak?", Optional.of(MatchedMessage.Purpose.ASK), List.of("peak"), "");
+        assertThat(candidate.does(unclear).heard()).isEqualTo("Do you mean this?");
+        assertThat(candidate.does(unclear).heard())
+                .isEqualTo("I'm not sure what you're asking. Tell me what you'd assume, and go on.");
+    }
+
+    @Test
+    void anOlderMessageGetsNoQuestionThatNobodyAsked() {
+        var old = Candidate.matched(BLOCKS, Optional.empty(), List.of(), "");
+        assertThat(draws().goes(DesignPhase.DEEP_DIVE).does(old).heard()).isEqualTo("Noted. Go on.");
+    }
+
+    @Test
+    void withoutADeepDiveTheTwoFaultsAreBlankAnswers() {
+        assertThat(answers())
+                .allMatch(Answer::isBlank)
+                .extracting(Answer::title)
+                .containsExactly("API", "Tables and keys", "Deep dive: dead cache", "Deep dive: hot link");
+    }
+
+    @Test
+    void theApiAndTheTablesMayComeInTheChat() {
+        candidate.says("POST /links returns a code.");
+        draws().does(new DesignEvent.Note("GET /CODE redirects", "")).says("One table, keyed by code.");
+        assertThat(answers().get(0).words())
+                .containsExactly("GET /CODE redirects", "POST /links returns a code.", "One table, keyed by code.");
+        assertThat(answers().get(1).words()).contains("One table, keyed by code.");
+    }
+
+    @Test
+    void aDeepDiveHasItsOwnConversationAndWhatChanged() {
+        draws().goes(DesignPhase.DEEP_DIVE).runs("dead-cache", Map.of()).says("Clicks reach the database.");
+        candidate.goes(DesignPhase.DESIGN).draws(CACHED.replace("database, machines: 2", "database, machines: 5"));
+        candidate.says("So I added replicas.").goes(DesignPhase.DEEP_DIVE);
+
+        Answer dive = answers().get(2);
+        assertThat(dive.conversation().getFirst().interviewer())
+                .startsWith("The cache dies.")
+                .contains("Tell me what");
+        assertThat(dive.conversation().getLast())
+                .isEqualTo(new Exchange(
+                        "Take one request. What should happen to it, step by step?", "So I added replicas."));
+        assertThat(dive.context())
+                .contains("200,000 new links a day", "Simulated: It held.", "changed it to", "machines: 5");
+        assertThat(answers().getLast().title()).isEqualTo("Deep dive: hot link");
+        assertThat(answers().getLast().isBlank()).isTrue();
+    }
+
+    @Test
+    void explainingBeforeTheRunDoesntSkipIt() {
+        draws().goes(DesignPhase.DEEP_DIVE).says("Clicks reach the database.").goes(DesignPhase.DESIGN);
+        assertThat(candidate.goes(DesignPhase.DEEP_DIVE).heard()).startsWith("The cache dies.");
+    }
+
+    @Test
+    void withoutACacheTheNotesAreAboutTheLostMachine() {
+        candidate
+                .prepares()
+                .draws(
+                        "components: {web: {kind: service, machines: 2, calls: [db]}, db: {kind: database, machines: 2}}");
+        candidate.goes(DesignPhase.DEEP_DIVE);
+        assertThat(answers().getLast().notes()).isEqualTo(DesignNotes.LOST_MACHINE);
+    }
+
+    @Test
+    void aModelPicksFactsButNeverSeesTheirAnswersFirst() {
+        DesignInterview interview = candidate.now().interview();
+        assertThat(DesignTurns.request(candidate.now(), "Hello").text())
+                .doesNotContain(
+                        "five years",
+                        "50 ms",
+                        "200,000",
+                        "5,500",
+                        "302",
+                        "block of numbers",
+                        interview.notes().context());
+        assertThat(candidate
+                        .tells("Forever? In which color?", "{'facts': ['retention', 'unknown']}")
+                        .heard())
+                .isEqualTo("Links work for five years, unless their creator chose an earlier date. "
+                        + Turn.REST_UNSPECIFIED);
+        assertThat(candidate
+                        .tells("What do people paste?", "{'facts': ['the-statement']}")
+                        .heard())
+                .isEqualTo(interview.problem());
+        assertThat(candidate
+                        .tells(BLOCKS, probe("design", "Does that fit {budget}?"))
+                        .heard())
+                .isEqualTo("Does that fit {budget}?");
+    }
+
+    private static String probe(String topic, String question) {
+        return "{'probe': {'topic': '%s', 'quote': 'a block of numbers', 'ask': '%s'}}".formatted(topic, question);
+    }
+
+    @Test
+    void aModelFollowsAClaimForThreeLevels() {
+        draws().goes(DesignPhase.DEEP_DIVE).skips(3);
+        for (String question : List.of("Who hands them out?", "Why blocks?", "How do you know?")) {
+            assertThat(candidate.tells(BLOCKS, probe("fix", question)).heard()).isEqualTo(question);
+            assertThat(candidate.now().lines().getLast().label()).isEqualTo("Interviewer (AI: tiny)");
+        }
+        assertThat(candidate.tells(BLOCKS, probe("fix", "And then?")).heard()).isNotEqualTo("And then?");
+        assertThat(candidate.now().lines().getLast().label()).isEqualTo("Interviewer");
+    }
+
+    @Test
+    void aDeepDiveThatWasCoveredGoesDeeperAndKeepsTheEarlierWords() {
+        draws().tells(BLOCKS, "{'covered': {'dive-collisions': 'a block of numbers'}}");
+        assertThat(candidate.goes(DesignPhase.DEEP_DIVE).skips(3).heard())
+                .contains("You've already talked about that")
+                .endsWith("Walk me through one request. What happens to it?");
+        assertThat(answers().getLast().words()).containsExactly(BLOCKS);
+    }
+}

@@ -1,0 +1,170 @@
+package onsite.systemdesign.session;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import onsite.coach.session.TimedEvent;
+import onsite.interviewer.Move;
+import onsite.systemdesign.Candidate;
+import onsite.systemdesign.DeepDiveQuestion;
+import onsite.systemdesign.MetricFormat;
+import onsite.systemdesign.compat.MatchedMessage;
+import onsite.systemdesign.faults.SimulationOutcome;
+import onsite.systemdesign.grading.DesignScorecard;
+import onsite.systemdesign.grading.PredictionComparison;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class DesignSessionTest {
+    private static final String DESIGN = """
+            components:
+              service: {kind: service, machines: %d, calls: [cache]}
+              cache: {kind: cache, machines: 3, misses: [db]}
+              db: {kind: database, machines: %d}
+            """;
+
+    private final Candidate candidate = new Candidate("url-shortener");
+
+    private Candidate finishes(String design) {
+        return candidate.draws(design).runs("", Map.of()).goes(DesignPhase.DEEP_DIVE);
+    }
+
+    @Test
+    void whenEverybodyGaveUpTheLatencyIsOverTwoSeconds() {
+        var drowned = new SimulationOutcome(
+                0, 7_000, 1, Double.POSITIVE_INFINITY, 0, "db", 100, Map.of(), List.of(), List.of(), 0, 0);
+        assertThat(MetricFormat.words(drowned)).containsEntry("latency", "over 2 s");
+    }
+
+    @Test
+    void aLoadThatIsFarOffGetsAnotherLook() {
+        candidate.estimates("requests", "3M / 86400 * 2").goes(DesignPhase.DESIGN);
+        assertThat(candidate.now().step()).isEqualTo(DesignPhase.ESTIMATE);
+        assertThat(candidate.heard()).isEqualTo("Before you draw: 69.4/s looks far too low to me. Take another look.");
+
+        candidate.estimates("requests", "1+1 = 6944/s").draws(DESIGN.formatted(6, 2));
+        assertThat(candidate.now().step()).isEqualTo(DesignPhase.ESTIMATE);
+        assertThat(candidate.heard()).contains("3 million new links a day", "twice the average");
+
+        candidate.estimates("requests", "~7k rps").goes(DesignPhase.DESIGN);
+        assertThat(candidate.heard())
+                .isEqualTo("Before you draw: I also need “Storage for 5 years” or “Codes used in 5 years”.");
+        candidate.estimates("codes", "3M * 365 * 5").goes(DesignPhase.DESIGN);
+        assertThat(candidate.now().step()).isEqualTo(DesignPhase.DESIGN);
+        assertThat(candidate.ends().works()).isTrue();
+    }
+
+    @Test
+    void whoeverInsistsOnAWrongLoadMayDrawButItDoesntCount() {
+        candidate
+                .estimates("requests", "70/s")
+                .goes(DesignPhase.DESIGN)
+                .goes(DesignPhase.DESIGN)
+                .goes(DesignPhase.DESIGN);
+        assertThat(candidate.now().step()).isEqualTo(DesignPhase.DESIGN);
+        DesignScorecard marks = candidate
+                .draws(DESIGN.formatted(6, 2))
+                .estimates("requests", "7000/s")
+                .ends();
+        assertThat(marks.works()).isFalse();
+        assertThat(marks.rows().getFirst().measured())
+                .startsWith(
+                        "Requests at peak: you wrote 70/s, which is far off.\n3M × 100 ÷ 86,400 × 2 + 3M ÷ 86,400 × 2 = 7,014/s");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"70", "3500", "5000", "900000"})
+    void aGuessGetsNoHintAboutWhereTheAnswerIs(int guess) {
+        candidate.estimates("requests", guess + " * 1").goes(DesignPhase.DESIGN);
+        assertThat(candidate.now().lines()).hasSize(2);
+        assertThat(candidate.heard()).startsWith("Before you draw: How did you get");
+    }
+
+    @Test
+    void anInterviewerWhoNeverAskedForCalculationsAcceptsALoadThatIsClose() {
+        Stream<DesignEvent> events = Stream.of(
+                new DesignEvent.Begin(
+                        "", Optional.empty(), "links=3000000", "", false, List.of(), "", "", "", false, false, false),
+                new DesignEvent.Estimate("requests", "6000"),
+                new DesignEvent.Go(DesignPhase.DESIGN));
+        var now = new DesignSession(
+                candidate.now().interview(),
+                events.map(event -> new TimedEvent<>(event, Instant.EPOCH)).toList());
+        assertThat(now.step()).isEqualTo(DesignPhase.DESIGN);
+        assertThat(now.sheet().didGroundwork()).isTrue();
+    }
+
+    @Test
+    void aFollowUpQuestionComesOnce() {
+        var said = Candidate.matched(
+                "We add replicas.", Optional.of(MatchedMessage.Purpose.EXPLAIN), List.of(), "How many?");
+        assertThat(candidate.does(said).heard()).isEqualTo("How many?");
+        assertThat(candidate.does(said).heard()).isEqualTo("Noted. Go on.");
+    }
+
+    @Test
+    void nothingBreaksInADesignThatIsTooSmallAnyway() {
+        candidate.prepares();
+        assertThat(finishes(DESIGN.formatted(1, 2)).now().current()).isEmpty();
+        assertThat(candidate.heard()).contains("your design handles only 2,000. Service is the bottleneck.");
+        assertThat(finishes(DESIGN.formatted(6, 2)).now().current()).isPresent();
+    }
+
+    @Test
+    void theWarningComesOnce() {
+        candidate.prepares();
+        assertThat(finishes(DESIGN.formatted(1, 2)).now().step()).isEqualTo(DesignPhase.DESIGN);
+        assertThat(finishes(DESIGN.formatted(1, 2)).now().step()).isEqualTo(DesignPhase.DEEP_DIVE);
+    }
+
+    @Test
+    void theInterviewerSaysWhatADesignDoesntDo() {
+        candidate.prepares();
+        finishes(DESIGN.formatted(6, 2).replace(", misses: [db]", ""));
+        assertThat(candidate.heard()).startsWith("Something is missing. For every click");
+    }
+
+    @Test
+    void aFixedDesignShowsItsResult() {
+        candidate.prepares();
+        finishes(DESIGN.formatted(6, 1)).runs("dead-cache", Map.of());
+        assertThat(candidate.heard()).contains("% of requests failed");
+        candidate.goes(DesignPhase.DESIGN).draws(DESIGN.formatted(6, 2)).runs("dead-cache", Map.of());
+        assertThat(candidate.now().step()).isEqualTo(DesignPhase.DEEP_DIVE);
+        assertThat(candidate.heard())
+                .isEqualTo("It held. Tell me what could have gone wrong, and what in your design prevents it.");
+    }
+
+    @Test
+    void aSkippedQuestionIsntAskedAgainAndAnExplanationGetsTwoProbesButNoVerdict() {
+        candidate.prepares();
+        finishes(DESIGN.formatted(6, 2));
+        for (int i = 0; i < 3; i++) {
+            candidate.does(new DesignEvent.Next());
+        }
+        DeepDiveQuestion dive = candidate.now().current().orElseThrow();
+        candidate.says("Random codes never collide.");
+        assertThat(candidate.heard()).isEqualTo("Take one request. What should happen to it, step by step?");
+        assertThat(candidate.now().answer(dive)).isEqualTo("Random codes never collide.");
+        assertThat(candidate.says("There are so many.").heard()).isEqualTo("What does that cost you?");
+        assertThat(candidate.says("Nothing.").now().lines().getLast().move()).isEqualTo(Move.CLOSE);
+        assertThat(candidate.now().lines()).noneMatch(line -> line.words().contains(dive.strong()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"20, true", "20 ms, true", "0.02 s, true", "15ms, true", "200, false", "fast, false"})
+    void aPredictionCanHaveAnyUnit(String typed, boolean close) {
+        DeepDiveQuestion dive = candidate.now().interview().faults().getFirst();
+        var outcome = new SimulationOutcome(
+                -1, 7_014, 0, 0.02, 0.02, "service", 16_000, Map.of(), List.of(), List.of(), 500, 0);
+        var run = new DesignSession.DiveRun(Map.of("latency", typed), outcome, "", Instant.EPOCH);
+        assertThat(PredictionComparison.isClose(dive.predict().getLast(), dive, run, candidate.now()))
+                .isEqualTo(close);
+        assertThat(MetricFormat.words(outcome)).containsEntry("errors", "0%");
+    }
+}

@@ -1,0 +1,298 @@
+package onsite.systemdesign.session;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import onsite.exercise.interview.Grade;
+import onsite.exercise.interview.Level;
+import onsite.rubrics.Answer;
+import onsite.rubrics.Reader;
+import onsite.rubrics.Reading;
+import onsite.rubrics.TurnRequest;
+import onsite.simulation.design.ComponentKind;
+import onsite.systemdesign.Board;
+import onsite.systemdesign.Candidate;
+import onsite.systemdesign.DeepDiveQuestion;
+import onsite.systemdesign.conversation.DesignTurns;
+import onsite.systemdesign.drawing.DiagramEditor;
+import onsite.systemdesign.grading.DesignAnswers;
+import onsite.systemdesign.grading.DesignScorecard;
+import onsite.systemdesign.grading.ModelClaims;
+import onsite.systemdesign.routes.Decision;
+import onsite.systemdesign.routes.OpenQuestion;
+import onsite.systemdesign.routes.RouteStep;
+import onsite.systemdesign.routes.RouteWording;
+import onsite.systemdesign.routes.UnderstoodDesign;
+import onsite.systemdesign.session.DesignEvent.Trial;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// What the interviewer makes of a drawing and the words about it, with the textbook design for ad clicks.
+class ReadBackTest {
+    private static final String DEDUP = "Redis dedup";
+    private static final String PROCESSOR = "Click Processor";
+    private static final String WORDS =
+            "Flink rolls up before writing. The redirect goes out only after Kafka acknowledges. If Redis is down, we fail open.";
+    private static final String NOTES = """
+            {'routes': {
+              'click': [{'from': 'Clients', 'to': 'API Gateway'}, {'from': 'API Gateway', 'to': 'Click Processor'},
+                {'from': 'Click Processor', 'to': 'Redis dedup', 'reads': ['id'], 'writes': ['id'] %s},
+                {'from': 'Click Processor', 'to': 'Kafka', 'writes': ['click'], 'beforeReply': {'value': true, 'quote': 'only after Kafka acknowledges'}},
+                {'from': 'Flink', 'to': 'Kafka', 'reads': ['click']},
+                {'from': 'Flink', 'to': 'ClickHouse', 'writes': ['counts'], 'batched': {'value': true, 'quote': 'rolls up before writing'}}],
+              'report': [{'from': 'Clients', 'to': 'API Gateway'}, {'from': 'API Gateway', 'to': 'Analytics Service'},
+                {'from': 'Analytics Service', 'to': 'ClickHouse', 'reads': ['counts']}]}}""";
+    private static final String FAILS_OPEN = ", 'onFailure': {'value': 'skip', 'quote': 'we fail open'}";
+
+    private static Board clicks() {
+        return Board.of(
+                "API Gateway > Click Processor > Redis dedup",
+                "Click Processor > Kafka > Flink > ClickHouse",
+                "Kafka > S3 raw clicks > Spark reconciliation > ClickHouse",
+                "Analytics Service > ClickHouse");
+    }
+
+    private static Board labeled() {
+        return clicks().with("API Gateway > Analytics Service")
+                .setting("API Gateway", PROCESSOR, "label", "clicks")
+                .setting("API Gateway", "Analytics Service", "label", "reports");
+    }
+
+    private static Candidate drawing(Board board) {
+        return new Candidate("ad-clicks").conversing().prepares().draws(board.text());
+    }
+
+    private static List<String> stops(Candidate candidate, String request) {
+        return candidate.now().design().understood().orElseThrow().routes().getOrDefault(request, List.of()).stream()
+                .map(RouteStep::to)
+                .toList();
+    }
+
+    private static DeepDiveQuestion deadCache(Candidate candidate) {
+        return candidate.now().interview().dive("dead-cache").orElseThrow();
+    }
+
+    private static Candidate atDeadCache(Candidate candidate) {
+        candidate.reviews(Trial.PEAK, Map.of()).runs("", Map.of()).goes(DesignPhase.DEEP_DIVE);
+        while (!candidate.now().current().orElseThrow().id().equals("dead-cache")) {
+            candidate.skips(1);
+        }
+        return candidate;
+    }
+
+    @Test
+    void anActorIsAClientAndAProcessorBehindAGatewayIsAService() {
+        Candidate candidate = drawing(clicks().with("Advertiser > Analytics Service"));
+        UnderstoodDesign design = candidate.now().design().understood().orElseThrow();
+        assertThat(design.parts()).doesNotContain("Advertiser");
+        assertThat(design.design().architecture().component(PROCESSOR).kind()).contains(ComponentKind.SERVICE);
+        assertThat(design.design().unmet()).isEmpty();
+        assertThat(stops(candidate, "report")).containsExactly("Analytics Service", "ClickHouse");
+    }
+
+    @Test
+    void aLabelThatNamesARequestRoutesIt() {
+        Candidate candidate = drawing(labeled());
+        assertThat(stops(candidate, "click")).contains(PROCESSOR).doesNotContain("Analytics Service");
+        assertThat(stops(candidate, "report")).containsExactly("API Gateway", "Analytics Service", "ClickHouse");
+    }
+
+    @Test
+    void anUntouchedArrowIntoAQueueIsAskedAboutAndNeverContradictsWords() {
+        Candidate candidate = drawing(labeled());
+        assertThat(candidate.now().review().begin(Trial.PEAK).words())
+                .contains("writes to Kafka. From there,")
+                .endsWith("Does the caller get its answer before or after Kafka has the data?");
+
+        candidate.says(WORDS).isTraced(NOTES.formatted(""));
+        assertThat(candidate.now().review().questions())
+                .extracting(it -> it.subject().name())
+                .doesNotContain(Decision.Name.BEFORE_REPLY);
+        assertThat(DesignAnswers.of(candidate.now()))
+                .noneMatch(answer -> answer.context().contains("without waiting"));
+    }
+
+    @Test
+    void aBatchJobIsInNoRequestsPath() {
+        Candidate candidate = drawing(labeled());
+        var wording = new RouteWording(
+                candidate.now().design().understood().orElseThrow(),
+                candidate.now().scale());
+        assertThat(wording.routes().values()).noneMatch(route -> route.contains("Spark"));
+        assertThat(wording.remarks())
+                .anyMatch(remark -> remark.contains("background") && remark.contains("Spark reconciliation"));
+    }
+
+    @Test
+    void failingOpenInWordsReachesTheSimulator() {
+        Candidate silent = atDeadCache(drawing(labeled()).says(WORDS).isTraced(NOTES.formatted("")));
+        assertThat(silent.now().review().questions())
+                .extracting(OpenQuestion::ask)
+                .contains("What does Click Processor do if Redis dedup doesn't answer?");
+        assertThat(silent.runs("dead-cache", Map.of()).now().results().failed(deadCache(silent)))
+                .isTrue();
+        assertThat(silent.now().fitted(deadCache(silent)).strong()).contains("carry on without the cache");
+
+        Candidate said = atDeadCache(drawing(labeled()).says(WORDS).isTraced(NOTES.formatted(FAILS_OPEN)));
+        assertThat(said.runs("dead-cache", Map.of()).now().results().failed(deadCache(said)))
+                .isFalse();
+    }
+
+    @Test
+    void theModelGetsTheRoutesAndTheCauseOfAFailure() {
+        Candidate candidate = atDeadCache(drawing(labeled().sized(PROCESSOR, 1))
+                .reviews(Trial.PEAK, Map.of("Kafka", "true"))
+                .goes(DesignPhase.DEEP_DIVE));
+        TurnRequest request =
+                DesignTurns.request(candidate.runs("dead-cache", Map.of()).now(), "Why?");
+        assertThat(request.work())
+                .contains(
+                        "Each “click” request goes to API Gateway",
+                        "Click Processor was 100% busy",
+                        "this hits " + DEDUP);
+        assertThat(request.notes().get("judge")).contains("no help");
+    }
+
+    @Test
+    void aRunThatRestedOnAMisunderstandingIsTakenBackButAFixKeepsIt() {
+        Candidate overlooked = atDeadCache(drawing(labeled()).says(WORDS).isTraced(NOTES.formatted("")))
+                .runs("dead-cache", Map.of());
+        overlooked.says("But I told you.").isTraced(NOTES.formatted(FAILS_OPEN));
+        assertThat(overlooked.now().results().last(deadCache(overlooked))).isEmpty();
+        assertThat(overlooked.now().results().takesPredictions()).isFalse();
+
+        Candidate fixed = atDeadCache(drawing(labeled())
+                        .says(WORDS.replace("fail open", "shrug"))
+                        .isTraced(NOTES.formatted("")))
+                .runs("dead-cache", Map.of());
+        fixed.says("Then we fail open.").isTraced(NOTES.formatted(FAILS_OPEN));
+        assertThat(fixed.now().results().failed(deadCache(fixed))).isTrue();
+        assertThat(fixed.now().design().hasChangedSinceRun()).isTrue();
+    }
+
+    @Test
+    void aStatedRouteFollowsLaterChangesToTheDrawing() {
+        Candidate candidate = drawing(labeled()).says(WORDS).isTraced(NOTES.formatted(""));
+        candidate.draws(labeled().with("Analytics Service > Report cache").text());
+        assertThat(stops(candidate, "report"))
+                .containsExactly("API Gateway", "Analytics Service", "Report cache", "ClickHouse");
+        assertThat(stops(candidate.draws(DiagramEditor.remove(labeled().text(), DEDUP)), "click"))
+                .doesNotContain(DEDUP)
+                .contains("Kafka");
+    }
+
+    @Test
+    void aSettingWithAnInventedQuoteIsDropped() {
+        Candidate candidate =
+                drawing(labeled()).says("Flink rolls up before writing.").isTraced(NOTES.formatted(FAILS_OPEN));
+        assertThat(candidate.now().design().understood().orElseThrow().decisions())
+                .extracting(it -> it.subject().name())
+                .containsExactly(Decision.Name.BATCHED);
+    }
+
+    @Test
+    void aSettingWithARealButUnrelatedQuoteOnlyKeepsItsPointsIfTheReaderAgrees() {
+        String words = WORDS.replace("If Redis is down, we fail open.", "Redis is fast.");
+        Candidate honest = finished(drawing(labeled()).says(words).isTraced(NOTES.formatted("")));
+        Candidate flattered = finished(drawing(labeled())
+                .says(words)
+                .isTraced(NOTES.formatted(FAILS_OPEN.replace("we fail open", "Redis is fast"))));
+        assertThat(DesignScorecard.of(flattered.now()).points())
+                .isGreaterThan(DesignScorecard.of(honest.now()).points());
+
+        List<Answer> claims = DesignAnswers.of(flattered.now()).stream()
+                .filter(answer -> answer.notes().getOrDefault("said", "").contains("carries on without it"))
+                .toList();
+        assertThat(claims)
+                .singleElement()
+                .satisfies(claim -> assertThat(claim.conversation().toString()).doesNotContain("carries on"));
+        Reading rejected = Reading.of(claims, Level.SENIOR)
+                .read(Map.of(0, Map.of()), new Reader(Reader.Delivery.CHAT, ""))
+                .waive(Instant.EPOCH);
+        DesignScorecard backed = DesignScorecard.of(
+                new ModelClaims(flattered.now()).withoutRejected(rejected).orElseThrow());
+        assertThat(backed.points())
+                .isLessThanOrEqualTo(DesignScorecard.of(honest.now()).points());
+    }
+
+    @Test
+    void theReaderOnlyChecksTheSettingsThatThePointsRestOn() {
+        String stray = ", 'retries': {'value': true, 'quote': 'rolls up before writing'}";
+        String notes = NOTES.formatted(FAILS_OPEN).replace("'reads': ['counts']", "'reads': ['counts']" + stray);
+        Candidate candidate = finished(drawing(labeled()).says(WORDS).isTraced(notes));
+
+        assertThat(candidate.now().design().understood().orElseThrow().decisions())
+                .anyMatch(each -> each.sentence().contains("retries"));
+        assertThat(DesignAnswers.of(candidate.now()))
+                .map(answer -> answer.notes().getOrDefault("said", ""))
+                .anyMatch(said -> said.contains("carries on without it"))
+                .noneMatch(said -> said.contains("retries"));
+    }
+
+    @Test
+    void aManagedServicesSpareCapacityIsAskedAboutBeforeItDecidesAFault() {
+        Candidate candidate = new Candidate("video-streaming")
+                .conversing()
+                .prepares()
+                .draws(Board.of("CDN > Origin shield > S3", "CDN > Playback API > Cassandra")
+                        .text())
+                .reviews(Trial.PEAK, Map.of())
+                .runs("", Map.of())
+                .goes(DesignPhase.DEEP_DIVE);
+        DeepDiveQuestion emptied =
+                candidate.now().interview().dive("empty-edges").orElseThrow();
+        assertThat(candidate.now().review().begin(Trial.FAULT).words()).contains("How many times its peak load");
+
+        Map<String, String> room = Map.of("Origin shield", "40", "S3", "40 times");
+        candidate.reviews(Trial.FAULT, room).reviews(Trial.FAULT, room).runs(emptied.id(), Map.of());
+        assertThat(candidate
+                        .now()
+                        .results()
+                        .last(emptied)
+                        .orElseThrow()
+                        .outcome()
+                        .busy()
+                        .get("Origin shield"))
+                .isLessThan(0.9);
+    }
+
+    private static Candidate finished(Candidate candidate) {
+        candidate
+                .reviews(Trial.PEAK, Map.of("ClickHouse", "2"))
+                .runsFaults()
+                .at(40)
+                .ends();
+        return candidate;
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"url-shortener", "payment-processing"})
+    void aVagueDrawingWithEveryProposalConfirmedStaysBelowAYes(String slug) {
+        Candidate candidate = new Candidate(slug)
+                .conversing()
+                .prepares()
+                .draws(Board.of(
+                                "Load balancer > Service > Cache",
+                                "Service > Database",
+                                "Service > Queue > Workers > External provider")
+                        .text())
+                .reviews(Trial.PEAK, Map.of())
+                .runsFaults()
+                .at(40);
+        DesignScorecard marks = candidate.ends();
+        assertThat(marks.points()).isLessThan(14);
+        assertThat(marks.vote().filter(Grade::isForHiring)).isEmpty();
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @MethodSource("onsite.systemdesign.grading.MarksTest#systems")
+    void aVagueDrawingStaysBelowAYesInEveryInterview(String slug) {
+        aVagueDrawingWithEveryProposalConfirmedStaysBelowAYes(slug);
+    }
+}
