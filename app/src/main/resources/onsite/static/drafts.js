@@ -194,8 +194,8 @@ export function makeDrafts({ name, languages, language, sourceBytesMax, url, fie
     else if (!includes(drafts[id], next)) keepBoth(id, next);
   });
 
-  /** When candidates return to this tab, they may have typed in another browser meanwhile. */
-  async function lookAgain() {
+  /** When candidates return to this tab, they may have typed in another browser meanwhile. An expected change gets no notice. */
+  async function lookAgain({ expected = false } = {}) {
     const id = shown;
     const draft = drafts[id];
     // Asking for code that was never saved is an error.
@@ -207,7 +207,7 @@ export function makeDrafts({ name, languages, language, sourceBytesMax, url, fie
       if (!draft.saved || version <= draft.base) return;
       const next = { text: source, stated: complexity ?? "", base: version, writer, edit, before: [], saved: true };
       const isStored = here(id) && isSameEdit(here(id), draft);
-      follow(id, next, `This ${noun} was changed in another browser. You're seeing the newest version.`);
+      follow(id, next, expected ? undefined : `This ${noun} was changed in another browser. You're seeing the newest version.`);
       if (isStored) store(id);
     } catch {
       // If Onsite is unreachable, the next save reports it.

@@ -27,7 +27,7 @@ for (const field of document.querySelectorAll("textarea[data-drafted]")) {
   keepSaved(draft);
   // An estimate from the conversation appears in its field, unless somebody is typing there.
   document.addEventListener("onsite:parts", () => {
-    if (parts && byId(parts[0]).dataset.text !== draft.text()) draft.lookAgain();
+    if (parts && byId(parts[0]).dataset.text !== draft.text()) draft.lookAgain({ expected: true });
   });
 }
 

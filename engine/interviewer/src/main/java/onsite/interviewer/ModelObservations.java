@@ -1,5 +1,7 @@
 package onsite.interviewer;
 
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -44,9 +46,30 @@ record ModelObservations(Situation now, String message) {
 
     List<Observation> of(Turn turn) {
         return turn.heard().stream()
-                .flatMap(note ->
-                        find(note.quote()).flatMap(said -> check(note, said, Evidence.of(turn, note))).stream())
+                .flatMap(note -> find(note.quote())
+                        .map(said -> aboutOneCase(said, note, turn))
+                        .flatMap(said -> check(note, said, Evidence.of(turn, note)))
+                        .stream())
                 .toList();
+    }
+
+    /// A message may go through several cases. The words about one end where the next one's begin.
+    private static Said aboutOneCase(Said said, Turn.Heard note, Turn turn) {
+        int own = said.message().indexOf(note.quote());
+        if (!note.about().equals(DRY_RUN) || own < 0) {
+            return said;
+        }
+        List<Integer> starts = turn.heard().stream()
+                .filter(each -> each.about().equals(DRY_RUN))
+                .map(each -> said.message().indexOf(each.quote()))
+                .filter(at -> at >= 0)
+                .toList();
+        int start = Collections.min(starts) == own ? 0 : own;
+        int end = starts.stream()
+                .filter(at -> at > own)
+                .min(Comparator.naturalOrder())
+                .orElse(said.message().length());
+        return new Said(said.sentence(), said.message().substring(start, end), said.isNew());
     }
 
     private Optional<Said> find(String quote) {

@@ -262,6 +262,17 @@ public final class Candidate {
                 text, "", request -> new TurnDecision(request.get().check(reply).map(Turn::asExamined), "tiny", ""));
     }
 
+    /// Like [#isHeard], with a model that wants to move on.
+    public TurnResult movesOn(String text, String notes) {
+        String reply = "{'say': 'Okay.', 'help': 0, 'moveOn': true, 'heard': [%s]}"
+                .formatted(notes)
+                .replace('\'', '"');
+        TurnResult turn = turn(
+                text, "", request -> new TurnDecision(request.get().check(reply).map(Turn::asExamined), "tiny", ""));
+        DesignEvent.of(turn, now()).forEach(this::does);
+        return turn;
+    }
+
     /// Hears the design said back, answers the questions that have one of these parts, and goes on.
     public Candidate reviews(DesignEvent.Trial trial, Map<String, String> answers) {
         does(now().review().begin(trial));

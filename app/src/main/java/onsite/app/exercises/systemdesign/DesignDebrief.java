@@ -100,7 +100,7 @@ public record DesignDebrief(
                 onward,
                 fix,
                 onward.isEmpty() && fix.isEmpty() ? user.next().now() : Optional.empty(),
-                outcome.map(it -> DesignCanvas.of(over.board(), "", it.busy())),
+                outcome.map(it -> DesignCanvas.inInterview(over.board(), "", it.busy())),
                 words(over),
                 over,
                 ReferenceDesign.of(over.interview(), over.scale()),

@@ -115,6 +115,15 @@ public record DesignHeardView(DesignSession now) {
         return name.equals(RouteStep.CLIENTS) ? DiagramLayout.CLIENTS : name;
     }
 
+    /// Whether the routes come from the drawing alone.
+    public boolean areRoutesGuessed() {
+        return !now.hasRun()
+                && now.design()
+                        .understood()
+                        .filter(design -> design.routes().keySet().stream().noneMatch(design.meant()::isStated))
+                        .isPresent();
+    }
+
     public List<String> parts() {
         return now.design().understood().map(UnderstoodDesign::parts).orElse(List.of());
     }

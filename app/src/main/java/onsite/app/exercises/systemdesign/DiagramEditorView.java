@@ -68,7 +68,7 @@ public record DiagramEditorView(
     }
 
     public DesignCanvas canvas() {
-        return DesignCanvas.of(now.board(), at, Map.of());
+        return DesignCanvas.inInterview(now.board(), at, Map.of());
     }
 
     public WhiteboardView whiteboard(String address) {

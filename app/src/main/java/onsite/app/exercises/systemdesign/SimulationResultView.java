@@ -52,7 +52,7 @@ public record SimulationResultView(DeepDiveQuestion dive, DiveRun run, DesignSes
     }
 
     public DesignCanvas canvas() {
-        return DesignCanvas.of(now.board(), "", run.outcome().busy());
+        return DesignCanvas.inInterview(now.board(), "", run.outcome().busy());
     }
 
     public List<Row> rows() {

@@ -10,7 +10,10 @@
   </form>
   @endfor
   @if(!heard.isInReview())
-  @template.exercises.systemdesign.routes(heard = heard, address = address)
+    @if(heard.areRoutesGuessed())
+      <p class="hint-line">So far, these routes are a guess from your drawing. We'll go over them before the first run.</p>
+    @endif
+    @template.exercises.systemdesign.routes(heard = heard, address = address)
   @endif
   @for(var setting : heard.settings())
   <details class="more heard-note">

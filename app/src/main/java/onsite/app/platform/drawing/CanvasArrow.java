@@ -27,11 +27,14 @@ public record CanvasArrow(
     }
 
     /// The arrows of a design. Leaves out those to unknown parts.
-    static List<CanvasArrow> all(String text, Map<String, Shape> parts) {
+    ///
+    /// @param entersAnywhere whether requests may take every arrow from the clients
+    static List<CanvasArrow> all(String text, Map<String, Shape> parts, boolean entersAnywhere) {
         List<CanvasArrow> arrows = new ArrayList<>();
         for (ClientArrow arrow : ClientArrow.all(text)) {
-            Optional.ofNullable(parts.get(arrow.part()))
-                    .ifPresent(part -> arrows.add(atClients(arrow, arrow.requestTypes(text), part)));
+            List<String> named = arrow.requestTypes(text);
+            List<String> types = named.isEmpty() && entersAnywhere && arrow.startsAtClients() ? List.of("") : named;
+            Optional.ofNullable(parts.get(arrow.part())).ifPresent(part -> arrows.add(atClients(arrow, types, part)));
         }
         for (Shape from : parts.values()) {
             for (Arrow call : from.arrows()) {

@@ -67,7 +67,12 @@ public record DesignCanvas(
 
     /// @param busy each component's utilization in a run; empty to show their sizes
     public static DesignCanvas of(String text, String selected, Map<String, Double> busy) {
-        return of(text, selected, busy, Direction.DOWN);
+        return of(text, selected, busy, Direction.DOWN, false);
+    }
+
+    /// In an interview, requests may enter along any arrow from the clients, and not only at the file's `entry`.
+    public static DesignCanvas inInterview(String text, String selected, Map<String, Double> busy) {
+        return of(text, selected, busy, Direction.DOWN, true);
     }
 
     /// @param why a sentence
@@ -80,13 +85,14 @@ public record DesignCanvas(
     /// @param board the board's width and height
     public static DesignCanvas tidied(String text, Position board) {
         return Stream.of(Direction.values())
-                .map(direction -> of(DiagramLayout.without(text), "", Map.of(), direction))
+                .map(direction -> of(DiagramLayout.without(text), "", Map.of(), direction, false))
                 .min(Comparator.comparingDouble(
                         it -> Math.max((double) it.width / board.x(), (double) it.height / board.y())))
                 .orElseThrow();
     }
 
-    private static DesignCanvas of(String text, String selected, Map<String, Double> busy, Direction direction) {
+    private static DesignCanvas of(
+            String text, String selected, Map<String, Double> busy, Direction direction, boolean entersAnywhere) {
         if (isTooLarge(text)) {
             return empty("This design is too large to draw: the limit is " + SIZE_MAX + " parts and arrows.");
         }
@@ -95,7 +101,7 @@ public record DesignCanvas(
         List<CanvasShape> shapes = new ArrayList<>(List.of(CanvasShape.clients()));
         parts.forEach((name, part) -> shapes.add(CanvasShape.part(part, Optional.ofNullable(busy.get(name)))));
         DiagramNotes.of(text).forEach((id, note) -> shapes.add(CanvasShape.note(id, note)));
-        List<CanvasArrow> arrows = CanvasArrow.all(text, parts);
+        List<CanvasArrow> arrows = CanvasArrow.all(text, parts, entersAnywhere);
         Map<String, Position> positions = new CanvasPlacement(shapes, arrows).around(DiagramLayout.of(text), direction);
         return routed(
                 shapes.stream()

@@ -199,11 +199,13 @@ public record RoundExerciseState(
                         each.getKey() <= begun && !each.getValue().facts().isEmpty())) {
             return Questioned.UNDERSTOOD;
         }
+        boolean gotFactsLater =
+                replies.values().stream().anyMatch(each -> !each.facts().isEmpty());
         return asked.stream()
                 .filter(each -> each.intent() == Intent.QUESTION && each.firstSeq() < begun)
                 .map(each -> wasAnswered(each) ? Questioned.UNDERSTOOD : Questioned.NOT_UNDERSTOOD)
                 .max(Questioned::compareTo)
-                .orElse(Questioned.NONE);
+                .orElse(gotFactsLater ? Questioned.LATE : Questioned.NONE);
     }
 
     private boolean wasAnswered(Asked question) {

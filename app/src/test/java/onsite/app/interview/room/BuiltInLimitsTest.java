@@ -153,4 +153,16 @@ class BuiltInLimitsTest {
         assertThat(round.say("Sorry, I meant O(1) space.")).contains("I have O(1) space");
         assertThat(round.heard()).contains("Space: O(1)");
     }
+
+    @Test
+    void aLateQuestionIsCalledLate() throws Exception {
+        RoundClient round = RoundClient.begin(server, "/interview/longest-unique-substring", Map.of());
+        round.say("I'd keep a left and a right pointer, and a dict of where I last saw each char. That's O(n) time.");
+        round.say("Yes.");
+        round.post("confirm", Map.of());
+        assertThat(round.say("How long can the string be?")).contains("50,000");
+        round.send("submit", WINDOW_BUG.replace("last[ch] + 1", "max(left, last[ch] + 1)"));
+
+        assertThat(round.debrief()).contains("after you had started").doesNotContain("any clarifying questions");
+    }
 }

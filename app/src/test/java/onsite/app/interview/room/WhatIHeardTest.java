@@ -160,6 +160,22 @@ class WhatIHeardTest {
     }
 
     @Test
+    void eachCaseInAMessageHasItsOwnResult() throws Exception {
+        RoundClient round = round();
+        round.post(
+                "ask",
+                Map.of(
+                        "text",
+                        "With [4, 9, 1] and 10, the last two match, so [1, 2]. For [3, 3] and 6 it returns [0, 1].",
+                        "turn",
+                        turn(
+                                "dry-run | nums = [4, 9, 1], target = 10 -> [1, 2] | With [4, 9, 1] and 10",
+                                "dry-run | nums = [3, 3], target = 6 -> [0, 1] | For [3, 3] and 6")));
+
+        assertThat(round.heard()).filteredOn(note -> note.startsWith("Dry run")).hasSize(2);
+    }
+
+    @Test
     void realQuotesWithInventedValuesGainNothing() throws Exception {
         RoundClient round = round();
         round.post(

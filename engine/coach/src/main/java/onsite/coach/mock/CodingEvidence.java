@@ -36,6 +36,8 @@ public record CodingEvidence(
     /// The outcome of the clarifying questions that the candidate asked before their approach, from worst to best.
     public enum Questioned {
         NONE,
+        /// Only after they had started on a solution.
+        LATE,
         NOT_UNDERSTOOD,
         UNDERSTOOD
     }

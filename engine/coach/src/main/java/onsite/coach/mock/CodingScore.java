@@ -268,10 +268,11 @@ public final class CodingScore {
                 round.plans().stream().findFirst().map(Plan::at).orElse(round.used()),
                 switch (round.asked()) {
                     case NONE -> "You didn't ask any clarifying questions.";
+                    case LATE -> "You only asked about the problem after you had started on a solution.";
                     case NOT_UNDERSTOOD -> "You asked, but the interviewer had no answer to your question.";
                     case UNDERSTOOD -> "You asked about the problem first.";
                 },
-                round.asked() == Questioned.NONE ? "You didn't ask first." : "Your question went unanswered.",
+                round.asked() == Questioned.NOT_UNDERSTOOD ? "Your question went unanswered." : "You didn't ask first.",
                 "Ask how large the input gets, and what can be empty.");
     }
 
@@ -296,7 +297,7 @@ public final class CodingScore {
                     case RIGHT ->
                         round.traced()
                                 ? "The expected answer of your traced test was correct. Onsite doesn't check the steps."
-                                : "You ran your own test, with the right expected answer.";
+                                : "You tested a case of your own, with the right expected answer.";
                 },
                 round.tested() == Tested.WRONG ? "Your test was wrong." : "You barely tested it.",
                 "Write and %s one test that could break your code. Then submit."

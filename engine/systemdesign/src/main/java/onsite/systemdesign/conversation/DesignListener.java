@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.interviewer.Evidence;
 import onsite.interviewer.Observation;
@@ -27,6 +28,7 @@ import onsite.systemdesign.session.DesignSession;
 /// Tells a model what to take notes on, and keeps those of its notes whose values the candidate really said.
 record DesignListener(DesignSession now) {
     private static final String ESTIMATE = "estimate ";
+    private static final String END = "end";
     private static final String PREDICTION = "prediction ";
 
     /// A calculation may use these without anybody naming them.
@@ -48,6 +50,7 @@ record DesignListener(DesignSession now) {
         if (now.review().pending().isPresent()) {
             now.review().questions().forEach(question -> wanted.put(question.id(), question.description()));
         }
+        wanted.put(END, "They want to end the whole interview now, and not only this question. Value: yes.");
         return wanted;
     }
 
@@ -105,7 +108,7 @@ record DesignListener(DesignSession now) {
                 prediction(heard, evidence).ifPresent(found::add);
             } else if (topics().containsKey(heard.about())) {
                 found.add(new Observation.Description(heard.about(), heard.value(), evidence));
-            } else {
+            } else if (!heard.about().equals(END)) {
                 found.add(new Observation.Setting(heard.about(), heard.value(), evidence));
             }
         }
@@ -151,22 +154,45 @@ record DesignListener(DesignSession now) {
 
     private Optional<Observation> prediction(Turn.Heard heard, Evidence evidence) {
         String measure = heard.about().substring(PREDICTION.length());
-        Optional<String> value;
+        String dive = now.discussed().orElseThrow().id();
         if (measure.equals(DeepDiveQuestion.Measure.BOTTLENECK.id())) {
-            value = DiagramShapeExtractor.names(now.drawing()).stream()
+            return DiagramShapeExtractor.names(now.drawing()).stream()
                     .filter(name -> name.equalsIgnoreCase(heard.value())
                             || MetricFormat.label(name).equalsIgnoreCase(heard.value()))
-                    .findFirst();
-        } else {
-            // "None" and "all of them" are numbers, too.
-            value = SaidNumbers.in(heard.value()).values().stream()
                     .findFirst()
-                    .filter(number -> SaidNumbers.in(heard.quote()).has(number)
-                            || heard.value().matches("0 ?\\D*|100 ?%"))
-                    .map(_ -> heard.value());
+                    .map(name -> new Observation.Prediction(dive, measure, name, evidence));
         }
-        return value.map(
-                it -> new Observation.Prediction(now.discussed().orElseThrow().id(), measure, it, evidence));
+        return SaidNumbers.in(heard.value()).values().stream().findFirst().map(number -> {
+            // "None" and "all of them" are numbers, too.
+            boolean wasSaid =
+                    SaidNumbers.in(heard.quote()).has(number) || heard.value().matches("0 ?\\D*|100 ?%");
+            return new Observation.Prediction(
+                    dive, measure, heard.value(), wasSaid ? evidence : Evidence.proposed(evidence.quote()));
+        });
+    }
+
+    /// Onsite's own words about a model's notes, if the round mustn't simply move on. Otherwise, empty.
+    Optional<String> reasonToWait(Turn turn) {
+        if (turn.heard().stream().anyMatch(heard -> heard.about().equals(END))) {
+            return Optional.of("To finish, click “End interview.” Whatever we haven't covered counts as skipped.");
+        }
+        // The run freezes a prediction, so one that's only a reading of "about a second" has to be shown first.
+        String readings = predictions().stream()
+                .flatMap(prediction -> turn.heard().stream()
+                        .filter(heard -> heard.about()
+                                .equals(PREDICTION + prediction.measure().id()))
+                        .filter(this::isOnlyAReading)
+                        .map(heard -> "I have %s for “%s.”"
+                                .formatted(heard.value(), prediction.measure().label())))
+                .collect(Collectors.joining(" "));
+        return readings.isEmpty() ? Optional.empty() : Optional.of(readings + " Say yes if I got that right.");
+    }
+
+    private boolean isOnlyAReading(Turn.Heard heard) {
+        return prediction(heard, Evidence.ENTERED)
+                .filter(each -> each instanceof Observation.Prediction read
+                        && !read.evidence().counts())
+                .isPresent();
     }
 
     /// Without a model, goes by units and names alone, and only if they leave no doubt.

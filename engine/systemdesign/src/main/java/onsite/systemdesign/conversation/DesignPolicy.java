@@ -104,7 +104,18 @@ public final class DesignPolicy implements InterviewPolicy {
     public Optional<Reply> adopt(Turn turn) {
         Optional<Reply> own =
                 turn.speech().map(replies::adopt).or(() -> follow(turn).filter(reply -> isOwn(reply, turn)));
-        return own.map(reply -> withPickedFacts(reply, turn));
+        return own.map(reply -> withPickedFacts(reply, turn)).map(reply -> waiting(reply, turn));
+    }
+
+    /// The model's words assumed that the round would move on, so Onsite's take their place.
+    private Reply waiting(Reply reply, Turn turn) {
+        Optional<String> reason = new DesignListener(now).reasonToWait(turn);
+        if (reason.isEmpty()) {
+            return reply;
+        }
+        Reply kept =
+                turn.movesOn() && reply.help() == 0 ? Reply.of(Move.ANSWER, "").withFacts(reply.facts()) : reply;
+        return kept.withAnswer((reply.answer() + " " + reason.get()).strip());
     }
 
     private static boolean isOwn(Reply reply, Turn turn) {
@@ -222,7 +233,8 @@ public final class DesignPolicy implements InterviewPolicy {
         if (observations.isEmpty() && now.step() == DesignPhase.ESTIMATE) {
             listener.estimates().ifPresent(heard -> observations.addAll(heard.observations()));
         }
-        if (turn.movesOn() || (message.act() == DialogueAct.MOVE_ON && listener.movesOn())) {
+        boolean movesOn = turn.movesOn() || (message.act() == DialogueAct.MOVE_ON && listener.movesOn());
+        if (movesOn && new DesignListener(now).reasonToWait(turn).isEmpty()) {
             observations.add(new Observation.MoveOn());
         }
         return observations;

@@ -3,6 +3,7 @@ package onsite.systemdesign.drawing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.simulation.design.Product;
@@ -32,7 +33,9 @@ public record DrawingAnnotations(String drawing) {
     }
 
     /// The parts and arrows that a description of the simulated calls leaves out.
-    public String unsimulated() {
+    ///
+    /// @param entrances the parts at which requests enter, besides the drawing's own entries
+    public String unsimulated(Set<String> entrances) {
         List<Shape> shapes = shapes();
         List<String> parts = shapes.stream()
                 .filter(shape -> !shape.isSimulated())
@@ -48,6 +51,7 @@ public record DrawingAnnotations(String drawing) {
         }
         ClientArrow.all(drawing).stream()
                 .filter(arrow -> arrow.requestTypes(drawing).isEmpty())
+                .filter(arrow -> !(arrow.startsAtClients() && entrances.contains(arrow.to())))
                 .forEach(arrow -> found.add(arrow.ends()));
         return found.isEmpty() ? "" : "Drawn, but not simulated: " + String.join("; ", found) + ".";
     }

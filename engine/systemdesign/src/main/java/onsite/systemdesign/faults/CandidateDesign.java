@@ -38,7 +38,7 @@ import onsite.systemdesign.routes.UnderstoodDesign;
 /// @param unmet the requirements that the design misses
 /// @param readings sentences about the arrows and assumptions that weren't taken literally
 /// @param bypassed the parts behind an arrow that none of the interview's requests take
-/// @param elastic the parts that Onsite has sized. Like managed services, they grow with the traffic and have spares
+/// @param elastic the parts that Onsite has sized. Like managed services, they have spares
 public record CandidateDesign(
         Architecture architecture,
         List<RequestPathRequirement> unmet,

@@ -123,7 +123,7 @@ public record DesignSimulator(DesignInterview interview, ScaleParameters scale, 
                 case Deployment.Cluster cluster -> hasRoom && cluster.replicas() > 0;
                 case Deployment.Managed _, Deployment.Scheduled _ -> true;
             };
-            if (part.cost().orElse(0.0) > 0 && !isSafe && !grows(part)) {
+            if (part.cost().orElse(0.0) > 0 && !isSafe && !drawing.elastic().contains(part.name())) {
                 SimulationOutcome outcome = run(FaultFactory.machineLost(design, part), 1);
                 if (outcome.errors() > MACHINE_ERRORS
                         || (FaultFactory.hasUnreplicatedShards(part) && outcome.errors() > 0)
@@ -136,9 +136,8 @@ public record DesignSimulator(DesignInterview interview, ScaleParameters scale, 
         return Optional.empty();
     }
 
-    private boolean grows(Component part) {
-        return part.deployment() instanceof Deployment.Managed
-                || drawing.elastic().contains(part.name());
+    private static boolean isManaged(Component part) {
+        return part.deployment() instanceof Deployment.Managed;
     }
 
     /// A lost machine isn't to blame for an objective that the design misses anyway.
@@ -195,7 +194,7 @@ public record DesignSimulator(DesignInterview interview, ScaleParameters scale, 
         boolean pilesUp = false;
         boolean isTransient = event >= 0 && fault.hit().isEmpty();
         boolean isAllManaged = demand.callersFirst().stream()
-                .allMatch(each -> grows(each) || each.cost().orElse(0.0) == 0);
+                .allMatch(each -> isManaged(each) || each.cost().orElse(0.0) == 0);
         for (Component each : design.components().values()) {
             String name = each.name().replace(InjectedFault.HOT, "").replace(InjectedFault.OTHERS, "");
             double measured = after.component(each.name()).utilization();
@@ -205,7 +204,7 @@ public record DesignSimulator(DesignInterview interview, ScaleParameters scale, 
             double share = each.blocking() || isTransient ? Math.max(needed, measured) : needed;
             pilesUp |= share > 1 && required.rate(each.name()) > 0;
             // A managed service grows with the traffic, so it only limits a sudden surge.
-            boolean grows = grows(each) && share <= 1 && !isTransient;
+            boolean grows = isManaged(each) && share <= 1 && !isTransient;
             if (share > most && (!grows || isAllManaged)) {
                 most = share;
                 bottleneck = name;

@@ -3,6 +3,7 @@ package onsite.systemdesign.grading;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.simulation.design.Architecture;
@@ -41,7 +42,10 @@ final class DrawingDescription {
         }
         design.decisions().stream().filter(each -> !each.isByModel()).forEach(each -> lines.add(each.sentence()));
         var annotations = new DrawingAnnotations(drawing);
-        Stream.of(annotations.unsimulated(), annotations.all())
+        Set<String> entrances = design.design().architecture().requests().stream()
+                .map(RequestKind::entry)
+                .collect(Collectors.toSet());
+        Stream.of(annotations.unsimulated(entrances), annotations.all())
                 .filter(text -> !text.isEmpty())
                 .forEach(lines::add);
         return String.join("\n", lines).strip();
@@ -68,7 +72,7 @@ final class DrawingDescription {
             }
         }
         var annotations = new DrawingAnnotations(drawing);
-        Stream.of(annotations.unsimulated(), annotations.all())
+        Stream.of(annotations.unsimulated(Set.of()), annotations.all())
                 .filter(text -> !text.isEmpty())
                 .forEach(lines::add);
         return String.join("\n", lines);

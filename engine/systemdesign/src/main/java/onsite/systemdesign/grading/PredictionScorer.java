@@ -80,7 +80,11 @@ final class PredictionScorer {
         }
         String expected = PredictionComparison.typed(prediction, run);
         if (expected.isBlank()) {
-            return "You didn't predict what happened when " + dive.happened() + ".";
+            boolean predictedSome = run.predicted().values().stream().anyMatch(each -> !each.isBlank());
+            return predictedSome
+                    ? "When %s, your prediction left out “%s.”"
+                            .formatted(dive.happened(), prediction.measure().label())
+                    : "You didn't predict what happened when " + dive.happened() + ".";
         }
         DeepDiveQuestion.Measure measure = prediction.measure();
         String actual = MetricFormat.measured(run.outcome(), measure);

@@ -34,7 +34,10 @@ public final class DrawingConventions {
                 boolean isUnused = cast.ownEntrances().contains(entrance)
                         && best.requests().stream()
                                 .noneMatch(each -> each.entry().equals(entrance));
-                if (gain > 0 || (gain == 0 && (isUnused || written.names(type.name(), RouteStep.CLIENTS, entrance)))) {
+                boolean isNamed = written.names(type.name(), RouteStep.CLIENTS, entrance)
+                        || (DrawnArrows.mentions(entrance, type.name())
+                                && !DrawnArrows.mentions(type.entry(), type.name()));
+                if (gain > 0 || (gain == 0 && (isUnused || isNamed))) {
                     best = other;
                 }
             }

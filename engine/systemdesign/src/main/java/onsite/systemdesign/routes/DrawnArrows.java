@@ -49,8 +49,12 @@ public record DrawnArrows(List<Shape> shapes, List<ClientArrow> fromClients) {
 
     /// Whether the label of an arrow has the request's name in it.
     boolean names(String request, String from, String to) {
+        return mentions(label(from, to), request);
+    }
+
+    static boolean mentions(String words, String request) {
         return Pattern.compile("(?i)\\b" + Pattern.quote(request) + "(e?s|ing)?\\b")
-                .matcher(label(from, to))
+                .matcher(words)
                 .find();
     }
 

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import onsite.interviewer.Evidence;
 import onsite.interviewer.Observation;
+import onsite.interviewer.TurnResult;
 import onsite.systemdesign.Board;
 import onsite.systemdesign.Candidate;
 import onsite.systemdesign.DeepDiveQuestion;
@@ -204,5 +205,36 @@ class ObservationsTest {
     void aMissingEstimateIsHeardByItsNameAtAnyStage() {
         assertThat(askedForASize().talks("Bookings at peak is 21 a second, like I said."))
                 .startsWith("I have 21/s for “Bookings at peak.”");
+    }
+
+    @Test
+    void aPredictionWhoseNumberWasNotSaidIsShownBeforeTheRun() {
+        Candidate candidate =
+                new Candidate("url-shortener").conversing().draws(SOUND).goes(DesignPhase.DEEP_DIVE);
+        DeepDiveQuestion dive = candidate.now().current().orElseThrow();
+
+        TurnResult turn = candidate.movesOn(
+                "None fail, and the p99 goes to around a second. Run it.",
+                note("prediction errors", "0%", "None fail") + ","
+                        + note("prediction latency", "1000 ms", "around a second"));
+
+        assertThat(turn.heard().all(Observation.MoveOn.class)).isEmpty();
+        assertThat(candidate.heard()).contains("I have 1000 ms").doesNotContain("0%");
+        assertThat(candidate.now().results().predictionsFor(dive)).containsEntry("latency", "1000 ms");
+    }
+
+    @Test
+    void askingToEndOpensNoFurtherQuestion() {
+        Candidate candidate =
+                new Candidate("url-shortener").conversing().draws(SOUND).goes(DesignPhase.DEEP_DIVE);
+
+        assertThat(candidate.movesOn("Next one, please.", "").heard().all(Observation.MoveOn.class))
+                .hasSize(1);
+        assertThat(candidate
+                        .movesOn("Let's end it here.", note("end", "yes", "end it here"))
+                        .heard()
+                        .observations())
+                .isEmpty();
+        assertThat(candidate.heard()).contains("End interview");
     }
 }

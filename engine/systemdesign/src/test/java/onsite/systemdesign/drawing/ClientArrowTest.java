@@ -4,6 +4,7 @@ import static onsite.systemdesign.drawing.DiagramLayout.CLIENTS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Set;
 import onsite.simulation.design.ArchitectureFile;
 import org.junit.jupiter.api.Test;
 
@@ -17,7 +18,7 @@ class ClientArrowTest {
                 .isPresent()
                 .isEqualTo(ArchitectureFile.sketch(DESIGN, List.of("read"), (_, _) -> {}));
         var renamed = new DrawingAnnotations(DiagramEditor.rename(text, "API", "Feed"));
-        assertThat(renamed.unsimulated()).isEqualTo("Drawn, but not simulated: Feed → Clients.");
+        assertThat(renamed.unsimulated(Set.of())).isEqualTo("Drawn, but not simulated: Feed → Clients.");
         assertThat(renamed.aboutApi()).isEqualTo("Feed → Clients: new posts\nNote: Hi");
         assertThat(DiagramEditor.remove(text, "API")).doesNotContain("API", CLIENTS);
     }

@@ -17,6 +17,7 @@ import onsite.systemdesign.Candidate;
 import onsite.systemdesign.DeepDiveQuestion;
 import onsite.systemdesign.conversation.DesignTurns;
 import onsite.systemdesign.drawing.DiagramEditor;
+import onsite.systemdesign.faults.SimulationOutcome;
 import onsite.systemdesign.grading.DesignAnswers;
 import onsite.systemdesign.grading.DesignScorecard;
 import onsite.systemdesign.grading.ModelClaims;
@@ -115,6 +116,43 @@ class ReadBackTest {
                 .doesNotContain(Decision.Name.BEFORE_REPLY);
         assertThat(DesignAnswers.of(candidate.now()))
                 .noneMatch(answer -> answer.context().contains("without waiting"));
+    }
+
+    @Test
+    void aSecondArrowFromTheClientsIsAnEntrance() {
+        String drawing = Board.of(
+                                "Click service > Kafka > Flink > ClickHouse",
+                                "Click service > ClickHouse",
+                                "Report service > ClickHouse")
+                        .text()
+                + "notes:\n  clientArrows:\n    - {from: '@clients', to: Report service}\n";
+        Candidate candidate =
+                new Candidate("ad-clicks").conversing().draws(drawing).says(WORDS);
+
+        assertThat(stops(candidate, "report")).containsExactly("Report service", "ClickHouse");
+        assertThat(DesignAnswers.of(candidate.now()))
+                .noneMatch(answer -> answer.context().contains("not simulated"));
+    }
+
+    @Test
+    void theBottleneckIsTheBusiestPartOnTheBoardEvenIfOnsiteSizedIt() {
+        Candidate candidate = drawing(labeled().sized("ClickHouse", 400))
+                .says(WORDS)
+                .isTraced(NOTES.formatted(""))
+                .reviews(Trial.PEAK, Map.of());
+        DeepDiveQuestion growth = candidate.now().interview().deepDives().stream()
+                .filter(DeepDiveQuestion::isGrowth)
+                .findFirst()
+                .orElseThrow();
+
+        SimulationOutcome outcome = candidate
+                .runs(growth.id(), Map.of())
+                .now()
+                .results()
+                .last(growth)
+                .orElseThrow()
+                .outcome();
+        assertThat(outcome.bottleneck()).isNotEqualTo("ClickHouse");
     }
 
     @Test
