@@ -124,7 +124,8 @@ final class BuiltInInterviewer {
             case YES, NO -> shortAnswer();
             case ACKNOWLEDGE -> Reply.SILENCE;
             case QUESTION -> question();
-            default -> statement().withFacts(facts.askedFor(message));
+            // The facts are about the original exercise.
+            default -> statement().withFacts(now.pending() == Move.FOLLOW_UP ? List.of() : facts.askedFor(message));
         };
     }
 
@@ -306,6 +307,7 @@ final class BuiltInInterviewer {
         if (now.isPlanning()
                 && (isPlan(message, transcript)
                         || message.isOnlyAboutCosts()
+                        || plan.mayBeBetterPlan()
                         || message.text().isBlank())) {
             return plan.next();
         }

@@ -17,6 +17,7 @@ public record CandidateMessage(String text, DialogueAct act, boolean describesPl
     private static final int WORDS_AFTER_QUESTION_MAX = 25;
 
     private static final int PLAN_WORDS_MIN = 3;
+    private static final int WORDS_AFTER_YES_MAX = 6;
     private static final int FILLER_WORDS_MAX = 5;
     private static final int SENTENCE_WORDS_MIN = 8;
     private static final int TERSE_WORDS_MAX = 10;
@@ -126,6 +127,16 @@ public record CandidateMessage(String text, DialogueAct act, boolean describesPl
     /// Whether it speaks of the cost of the whole solution.
     public boolean sumsUp() {
         return has("summary");
+    }
+
+    /// Whether it's a yes, which may go on for a few more words, as in "Yes, exactly."
+    public boolean agrees() {
+        String[] clauses = text.split("[,.!]\\s", 2);
+        return act == DialogueAct.YES
+                || (clauses.length == 2
+                        && classify(clauses[0]) == DialogueAct.YES
+                        && Wordings.countWords(clauses[1]) <= WORDS_AFTER_YES_MAX
+                        && !clauses[1].matches("(?is).*(\\b(but|except)\\b|[?\\d]).*"));
     }
 
     /// Whether it gives a complexity, and too little else to describe a solution.

@@ -48,7 +48,7 @@ record PlanDiscussion(Situation now, CandidateMessage message) {
             return Optional.empty();
         }
         ComplexityGoal goal = now.brief().complexity().get();
-        boolean isNewPlan = now.pending() == Move.ASK_FOR_BETTER
+        boolean isNewPlan = (now.pending() == Move.ASK_FOR_BETTER || mayBeBetterPlan())
                 && message.act() == DialogueAct.STATEMENT
                 && goal.readTime(message.claim()).isEmpty();
         if (isNewPlan) {
@@ -66,6 +66,17 @@ record PlanDiscussion(Situation now, CandidateMessage message) {
                 tried
                         ? goal.askToRestate(Move.ASK_COMPLEXITY)
                         : Reply.of(Move.ASK_COMPLEXITY, "What's the time complexity of that?" + goal.aboutN()));
+    }
+
+    /// A hint or a probe may come between "Can you do better?" and the answer.
+    boolean mayBeBetterPlan() {
+        Optional<Move> latest = now.transcript().replies().reversed().stream()
+                .map(Line::move)
+                .filter(move -> move == Move.ASK_FOR_BETTER || move == Move.ASK_COMPLEXITY)
+                .findFirst();
+        return latest.equals(Optional.of(Move.ASK_FOR_BETTER))
+                && comparison().filter(it -> it > 0).isPresent()
+                && message.isSentence();
     }
 
     /// A bound in passing may be about one loop, or correct the whole. Rules can't tell, so they say what stands.

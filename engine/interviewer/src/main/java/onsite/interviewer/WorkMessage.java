@@ -58,8 +58,10 @@ public record WorkMessage(CandidateMessage wording, Costs claimed, boolean plan,
     /// A remark such as "this loop is linear" isn't a claim about the whole solution, and neither is a question.
     private static Costs claimed(CandidateMessage message, Situation now) {
         boolean asked = now.pending() == Move.ASK_COMPLEXITY || now.pending() == Move.ASK_FINAL_COMPLEXITY;
-        boolean inPassing =
-                now.transcript().has(Move.GO_AHEAD) && message.act() == DialogueAct.STATEMENT && !message.sumsUp();
+        boolean inPassing = now.transcript().has(Move.GO_AHEAD)
+                && now.progress().started()
+                && message.act() == DialogueAct.STATEMENT
+                && !message.sumsUp();
         boolean onlyAsks = message.act() == DialogueAct.QUESTION && !message.describesPlan();
         if (!asked && (inPassing || onlyAsks || message.isTentative())) {
             return Costs.NONE;

@@ -83,9 +83,7 @@ public final class WorkPolicy implements InterviewPolicy {
         if (message().act() == DialogueAct.NO && isCheckingProposals()) {
             return Optional.of(Reply.of(Move.ANSWER, "Sorry. Tell me again, or change it under “What I heard.”"));
         }
-        return message().act() == DialogueAct.YES
-                ? facts.confirmGuess(transcript().latest())
-                : Optional.empty();
+        return message().agrees() ? facts.confirmGuess(transcript().latest()) : Optional.empty();
     }
 
     private boolean isCheckingProposals() {

@@ -165,4 +165,20 @@ class BuiltInLimitsTest {
 
         assertThat(round.debrief()).contains("after you had started").doesNotContain("any clarifying questions");
     }
+
+    @Test
+    void aBetterPlanDoesNotInheritTheBruteForcesComplexity() throws Exception {
+        RoundClient round = RoundClient.begin(server, "/interview/coin-ways", Map.of());
+        assertThat(
+                        round.say(
+                                "I'd use recursion: for each coin, either use it again or move on to the next one. That's exponential."))
+                .contains("Can you do better");
+        round.say("Could I get a hint?");
+
+        assertThat(
+                        round.say(
+                                "An array of ways, with the coins in the outer loop, and for each total I add ways[total - coin]."))
+                .contains("time complexity be then");
+        assertThat(round.say("Can you read what I wrote?")).doesNotContain("not sure");
+    }
 }

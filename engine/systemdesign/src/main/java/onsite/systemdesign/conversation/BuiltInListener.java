@@ -49,7 +49,7 @@ record BuiltInListener(DesignSession now, DesignMessage message, String words) {
             return false;
         }
         boolean isWaiting = now.review().pending().isPresent();
-        return switch (agrees() ? DialogueAct.YES : message.act()) {
+        return switch (CandidateMessage.of(words).agrees() ? DialogueAct.YES : message.act()) {
             case MOVE_ON, GIVE_UP -> true;
             case READY -> now.step().compareTo(DesignPhase.DESIGN) < 0;
             case DONE ->
@@ -62,15 +62,6 @@ record BuiltInListener(DesignSession now, DesignMessage message, String words) {
                         : DesignReplies.offersToMoveOn(latestTopic()) || isAfterLastProbe();
             default -> false;
         };
-    }
-
-    /// Whether it's a yes that goes on for a few more words, as in "Yes, go ahead."
-    private boolean agrees() {
-        String[] clauses = words.split("[,.!]\\s", 2);
-        return clauses.length == 2
-                && CandidateMessage.of(clauses[0]).act() == DialogueAct.YES
-                && countWords(clauses[1]) <= ANSWER_WORDS_MAX
-                && !clauses[1].matches("(?is).*(\\b(but|except)\\b|[?\\d]).*");
     }
 
     private static int countWords(String text) {
@@ -146,15 +137,20 @@ record BuiltInListener(DesignSession now, DesignMessage message, String words) {
         }
         try {
             String digits = SpokenMath.inDigits(words).strip();
-            return MACHINES.matcher(digits)
+            // In "six machines flat out, so I'd run 24", only the candidate knows which number they mean.
+            Optional<String> counted = MACHINES.matcher(digits)
+                    .results()
+                    .reduce((_, last) -> last)
+                    .filter(found -> SaidNumbers.in(digits.substring(found.end()))
+                            .values()
+                            .isEmpty())
+                    .map(found -> found.group(1));
+            return LEADING_NUMBER
+                    .matcher(digits)
                     .results()
                     .map(found -> found.group(1))
-                    .reduce((_, last) -> last)
-                    .or(() -> LEADING_NUMBER
-                            .matcher(digits)
-                            .results()
-                            .map(found -> found.group(1))
-                            .findFirst());
+                    .findFirst()
+                    .or(() -> counted);
         } catch (IllegalArgumentException _) {
             return Optional.empty();
         }
@@ -168,6 +164,11 @@ record BuiltInListener(DesignSession now, DesignMessage message, String words) {
         }
         if (message.act() != DialogueAct.STATEMENT) {
             return (message.act() == DialogueAct.NO ? "Click “Correct it” below the request that I got wrong. " : "")
+                    + question.get().ask();
+        }
+        if (question.get().choices().isEmpty()
+                && !SaidNumbers.in(words).values().isEmpty()) {
+            return "I'm not sure which number is your answer, so give me just that one. "
                     + question.get().ask();
         }
         return question.get().choices().isEmpty()

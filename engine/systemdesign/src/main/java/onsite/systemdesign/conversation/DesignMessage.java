@@ -66,8 +66,7 @@ public record DesignMessage(
             return new DesignMessage(CandidateMessage.of(text).as(DialogueAct.STATEMENT), true, List.of(), "");
         }
         CandidateMessage wording = classify(now, text, as.equals("ask"));
-        if (wording.act() == DialogueAct.YES
-                && now.transcript().all().latest().topic() instanceof Topic.Guess(String meant)) {
+        if (wording.agrees() && now.transcript().all().latest().topic() instanceof Topic.Guess(String meant)) {
             return of(matcher, now, meant, "ask", false);
         }
         boolean isShort = text.split("\\s+", -1).length <= SHORT_WORDS_MAX;

@@ -138,7 +138,11 @@ record DesignReplies(DesignSession now, Duration left, Optional<DrawingCheck> ch
             return limit.after("Okay.");
         }
         boolean isDue = message.isLong() && !transcript().has(instruction.topic());
-        return isDue
+        // The rules miss many a request, so with a design on the board, every other reply offers to try it.
+        boolean offers = now.step() == DesignPhase.DESIGN
+                && now.design().hasDrawn()
+                && !offersToMoveOn(transcript().latest().topic());
+        return isDue || offers
                 ? instruction.after("Okay.")
                 : answer(transcript().vary("Okay.", "Got it.", "I'm with you.", "Go on."));
     }

@@ -7,7 +7,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import onsite.interviewer.Evidence;
+import onsite.interviewer.Move;
 import onsite.interviewer.Observation;
+import onsite.interviewer.Reply;
+import onsite.interviewer.Topic;
 import onsite.interviewer.TurnResult;
 import onsite.systemdesign.Board;
 import onsite.systemdesign.Candidate;
@@ -236,5 +239,26 @@ class ObservationsTest {
                         .observations())
                 .isEmpty();
         assertThat(candidate.heard()).contains("End interview");
+    }
+
+    @Test
+    void aSizeIsOnlyTakenIfNoLaterNumberCouldBeMeant() {
+        Candidate candidate = new Candidate("url-shortener")
+                .conversing()
+                .draws(Board.of("API > DB").text());
+        candidate.does(candidate.now().review().begin(DesignEvent.Trial.PEAK));
+
+        assertThat(candidate.talks("With 5% misses, that's six machines flat out. I'd run 24."))
+                .contains("which number");
+        assertThat(candidate.talks("24")).contains("24 machines");
+    }
+
+    @Test
+    void aYesWithAFewMoreWordsConfirmsAGuess() {
+        Candidate candidate = clicks().does(DesignEvent.Talk.unprompted(
+                Reply.about(Move.ANSWER, new Topic.Guess("Is there a budget?"), "Do you mean that?")));
+
+        candidate.talks("Yes, exactly.");
+        assertThat(candidate.heard()).contains("$");
     }
 }
