@@ -297,6 +297,10 @@ public final class DesignAnswers {
         parts.add("Removing a required feature, or the call that provides it, isn't a fix.");
         parts.add("Their drawing:\n" + asked.before().strip());
         first.ifPresent(run -> parts.add("Simulated: " + session.results().result(dive, run)));
+        if (dive.isGrowth() && hasSizedParts()) {
+            parts.add(
+                    "The program chose the size of some parts, which decides what runs out first. So also accept another part, if the candidate's reason for it is sound, and judge their fix by that part.");
+        }
         if (!asked.after().equals(asked.before())) {
             parts.add("During this question, they changed it to:\n"
                     + asked.after().strip());
@@ -307,5 +311,12 @@ public final class DesignAnswers {
                 .ifPresent(run ->
                         parts.add("The last simulation: " + session.results().result(dive, run)));
         return "\n\n" + String.join("\n\n", parts);
+    }
+
+    private boolean hasSizedParts() {
+        return session.design()
+                .understood()
+                .filter(it -> !it.design().elastic().isEmpty())
+                .isPresent();
     }
 }

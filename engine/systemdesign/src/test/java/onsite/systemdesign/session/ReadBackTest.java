@@ -333,4 +333,17 @@ class ReadBackTest {
     void aVagueDrawingStaysBelowAYesInEveryInterview(String slug) {
         aVagueDrawingWithEveryProposalConfirmedStaysBelowAYes(slug);
     }
+
+    @Test
+    void aReaderDoesNotHoldOnsitesSizesAgainstAnAnswerAboutGrowth() {
+        Candidate candidate = drawing(labeled()).goes(DesignPhase.DEEP_DIVE);
+        while (!candidate.now().current().orElseThrow().isGrowth()) {
+            candidate.skips(1);
+        }
+        candidate.says("ClickHouse runs out of disk bandwidth first, so I'd add shards.");
+
+        assertThat(DesignAnswers.of(candidate.now()))
+                .filteredOn(answer -> answer.context().contains("also accept another part"))
+                .hasSize(1);
+    }
 }
