@@ -167,6 +167,8 @@ final class SavingContractTest {
 
         /// As soon as the page says so, the server has the latest word.
         private void seeSaved(Page tab) {
+            // A new part only reaches the draft once it's on the board.
+            tab.waitForCondition(() -> place.text(tab).contains(words.getLast()));
             assertThat(place.part(tab, "saved")).hasText(SAVED);
             Assertions.assertThat(elsewhere.get(path)).contains(words.getLast());
         }

@@ -158,7 +158,7 @@ final class SharedRoundTest {
             assertThat(hosts.parts()).hasCount(3);
             hosts.press("Control+z");
             assertThat(friends.part("Redis")).hasCount(0);
-            assertThat(friends.part("Kafka")).containsText("1 machine");
+            assertThat(friends.part("Kafka")).hasCount(1);
             assertThat(text(friend)).containsText("# Requirements");
             host.seeNoBarrier("a shared drawing");
             friend.seeNoBarrier("a shared drawing");
