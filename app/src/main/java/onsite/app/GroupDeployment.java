@@ -14,6 +14,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import onsite.app.exercises.incident.RunningShopRegistry;
 import onsite.app.group.people.AuthRoutes;
+import onsite.app.group.people.GroupModelPages;
 import onsite.app.group.people.InvitationService;
 import onsite.app.group.teaching.AssignmentPages;
 import onsite.app.group.teaching.CompletionPages;
@@ -53,10 +54,9 @@ record GroupDeployment(CommandContext context, GroupSettings settings, int port)
         return context.runnerForGroup();
     }
 
-    /// Uses a subfolder, because the data folder itself may hold the operator's personal API key.
     @Override
     public LanguageModelSettings languageModel() {
-        return new LanguageModelSettings(context.home().directory().resolve("group"));
+        return LanguageModelSettings.ofGroup(context.home().directory());
     }
 
     @Override
@@ -96,6 +96,7 @@ record GroupDeployment(CommandContext context, GroupSettings settings, int port)
         return List.of(
                 new AuthRoutes(app, settings.group(), settings.provider()),
                 new TeacherPages(app),
+                new GroupModelPages(app),
                 new CompletionPages(app),
                 new AssignmentPages(app));
     }

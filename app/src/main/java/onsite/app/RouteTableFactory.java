@@ -57,7 +57,9 @@ import onsite.app.platform.context.PerPersonCache;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.editor.DraftCheckRoutes;
 import onsite.app.platform.editor.FormDraftRoutes;
+import onsite.app.platform.modelclient.LanguageModels;
 import onsite.app.platform.modelclient.LlmFeedbackRoutes;
+import onsite.app.platform.modelclient.ModelOfferRoutes;
 import onsite.app.platform.monitoring.MonitoringRoutes;
 import onsite.app.platform.practice.PracticeHistory;
 import onsite.app.platform.registry.ExerciseStage;
@@ -68,7 +70,6 @@ import onsite.app.platform.rounds.RoundScorer;
 import onsite.app.platform.search.ExerciseSearch;
 import onsite.app.platform.setup.BackupPages;
 import onsite.app.platform.setup.ExportPages;
-import onsite.app.platform.setup.ModelDownloader;
 import onsite.app.platform.setup.SandboxPages;
 import onsite.app.platform.setup.SetupPages;
 import onsite.app.platform.store.DataFolder;
@@ -178,7 +179,7 @@ record RouteTableFactory(
                 new ExerciseSearch(),
                 models,
                 new QuestionMatcher(models),
-                deployment.languageModel(),
+                new LanguageModels(deployment.languageModel(), store, clock),
                 submissions,
                 SideTaskQueue.forServer(),
                 shared::toolchain,
@@ -258,9 +259,10 @@ record RouteTableFactory(
                 new InterviewDayPages(app),
                 new OfferPages(app),
                 new PayPages(app),
-                new SetupPages(app, shared::environment, home.directory(), ModelDownloader.of(context.environment())),
+                new SetupPages(app, shared::environment, home.directory(), context.environment()),
                 new SandboxPages(shared.waiver()),
-                new LlmFeedbackRoutes(app.ownModel(), app.templates()),
+                new LlmFeedbackRoutes(app::model, app.templates()),
+                new ModelOfferRoutes(app::model, app.templates()),
                 new ExportPages(app),
                 new ImportPages(app, shared),
                 new BackupPages(app),

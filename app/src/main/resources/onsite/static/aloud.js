@@ -1,13 +1,18 @@
-// Reads text aloud. Only with voices on this computer: the others send the text to a company.
+// Reads text aloud. A voice that isn't on this computer sends the text to a company, so it needs the candidate's yes.
+import { chooseVoice } from "./voice/choose-voice.js";
 import { pronounce } from "./voice/pronounce.js";
 
 const speech = window.speechSynthesis;
 const VOICES_WAIT = 1500;
 
-const find = () => {
-  const voices = speech?.getVoices().filter((voice) => voice.localService && voice.lang.startsWith("en")) ?? [];
-  return voices.find((voice) => voice.default) ?? voices.find((voice) => /^(Samantha|Daniel|Microsoft)/.test(voice.name)) ?? voices[0];
-};
+const ONLINE = "onsite.online-voice";
+
+const find = () => chooseVoice(speech?.getVoices() ?? [], sessionStorage.getItem(ONLINE) !== null);
+
+export const canUseOnlineVoice = () => chooseVoice(speech?.getVoices() ?? [], true) !== undefined;
+
+/** Lasts as long as this tab. */
+export const allowOnlineVoice = () => sessionStorage.setItem(ONLINE, "true");
 
 /** Some browsers only list their voices a moment after they're first asked. */
 export async function localVoice() {

@@ -17,11 +17,12 @@ export function clockOffset(now) {
 /**
  * @param gate gets each block, and returns those that are ready, which may be muted
  * @param isLive while it's true, Onsite transcribes at every pause
+ * @param names returns those that the candidate is likely to say
  * @param onHeard gets what Onsite has heard then
  * @param onLevel gets the loudness, from 0 to 1
  * @param onTrouble gets a sentence, or "" when all is well again, and whether the recording is over
  */
-export async function record(stream, { subject, offset, gate = (block) => [block], isLive = () => false, onHeard, onLevel = () => {}, onTrouble }) {
+export async function record(stream, { subject, offset, gate = (block) => [block], isLive = () => false, names = () => [], onHeard, onLevel = () => {}, onTrouble }) {
   const audio = new AudioContext();
   await audio.audioWorklet.addModule(new URL("./microphone.js", import.meta.url));
   const microphone = new AudioWorkletNode(audio, "microphone", { numberOfOutputs: 0, channelCount: 1, channelCountMode: "explicit" });
@@ -39,7 +40,7 @@ export async function record(stream, { subject, offset, gate = (block) => [block
   let over = false;
 
   function post({ at, blocks, marked }, keepalive) {
-    const query = new URLSearchParams([["at", at], ...marked.map((mark) => ["mark", mark])]);
+    const query = new URLSearchParams([["at", at], ...marked.map((mark) => ["mark", mark]), ...names().map((name) => ["name", name])]);
     return fetch(`/speaking/${subject}/sound?${query}`, { method: "POST", body: new Blob(blocks), keepalive });
   }
 

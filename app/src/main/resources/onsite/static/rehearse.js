@@ -35,9 +35,9 @@ function complain(text) {
 /** Empty on a page without a question. */
 const hearing = byId("heard")
   ? import("./heard.js").then(async ({ shown, showHeard }) => {
-      const { ready, now } = await shown;
+      const { ready, now, recipient } = await shown;
       const setup = Object.assign(document.createElement("a"), { href: "/setup#models", textContent: "Get it in Setup" });
-      byId("private").append(...(ready ? [` Onsite transcribes it on ${document.querySelector("meta[name=member]") ? "your group's server" : "this computer"}, and only keeps the text.`] : [" A transcript needs the speech model. ", setup]));
+      byId("private").append(...(ready ? [` Onsite ${recipient ? `sends it to ${recipient} to be transcribed` : `transcribes it on ${document.querySelector("meta[name=member]") ? "your group's server" : "this computer"}`}, and only keeps the text.`] : [" A transcript needs the speech model. ", setup]));
       if (ready) byId("private").firstChild.data = "You can play the recording until you leave the page.";
       return { ready, offset: clockOffset(now), showHeard };
     })

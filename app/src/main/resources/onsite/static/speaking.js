@@ -4,6 +4,7 @@ import { fetchPage } from "./page.js";
 import * as voice from "./aloud.js";
 import { EchoGate } from "./voice/echo-gate.js";
 import { HandsFree } from "./voice/hands-free.js";
+import { ownNames } from "./voice/own-names.js";
 import { findOffer, showOffer } from "./room/model-offer.js";
 import { NEEDS_HTTPS, clockOffset, record } from "./recorder.js";
 import { findForm, stayQuietWhile } from "./room/talk.js";
@@ -33,10 +34,21 @@ function tell(text) {
   if (byId("voice-state").textContent !== text) byId("voice-state").textContent = text;
 }
 
+let code = ""; // an editor only draws the lines in view
+
+function namesOnPage() {
+  const boxes = [...document.querySelectorAll("#whiteboard [data-component]")].map((box) => box.dataset.component);
+  const shown = [...document.querySelectorAll(".cm-content[contenteditable=true] .cm-line")].map((line) => line.textContent);
+  return ownNames(boxes, code || shown.join("\n"));
+}
+
 function usualState() {
-  if (!isLive()) return "Recording for your debrief.";
+  const audio = toggle.dataset.recipient ? `Your audio goes to ${toggle.dataset.recipient}.` : "";
+  if (!isLive()) return `Recording for your debrief. ${audio}`.trim();
   if (recorder.isSuspended()) return "Click anywhere, so that your browser lets Onsite listen.";
-  return hasVoice ? "Just talk. No audio leaves Onsite." : "Just talk. Replies are text only: your browser has no local English voice.";
+  if (hasVoice) return `Just talk. ${audio || "No audio leaves Onsite."}`;
+  const remedy = voice.canUseOnlineVoice() ? "" : " Install one in your system's speech settings; on Linux, that's speech-dispatcher and espeak-ng.";
+  return `Just talk. Replies are text only: your browser has no local English voice.${remedy} ${audio}`.trim();
 }
 
 function show() {
@@ -48,7 +60,8 @@ function show() {
 function onHeard(heard) {
   if (!recorder) return;
   handsFree.hear(heard);
-  tell(heard.failed ? "Onsite couldn’t transcribe that, so say it again or type it." : usualState());
+  const fallback = heard.trouble && `${heard.trouble} The built-in model is listening instead.`;
+  tell(heard.failed ? `Onsite couldn’t transcribe that, so say it again or type it. ${heard.trouble}`.trim() : fallback || usualState());
   readNews();
 }
 
@@ -69,6 +82,7 @@ async function start() {
       offset,
       gate: (block) => gate.pass(block),
       isLive,
+      names: namesOnPage,
       onHeard,
       onLevel: (level) => (byId("voice-level").value = level || 0),
       onTrouble: (text, over) => (over ? fail(text) : recorder && tell(text || usualState())),
@@ -164,11 +178,19 @@ async function readNews() {
   sessionStorage.setItem(READ, latest);
   const news = said.slice(before < said.length ? Math.max(before, said.length - LINES_READ_MAX) : -1);
   hasVoice = await voice.readNext(news.join("\n"));
+  byId("voice-online").hidden = hasVoice || !voice.canUseOnlineVoice();
   if (!toggle.checked) voice.stopReading();
+}
+
+function useOnlineVoice() {
+  voice.allowOnlineVoice();
+  sessionStorage.removeItem(READ);
+  readNews();
 }
 
 if (toggle) {
   toggle.addEventListener("change", followSwitch);
+  byId("voice-online").addEventListener("click", useOnlineVoice);
   addEventListener("pageshow", ({ persisted }) => persisted && resume());
   addEventListener("submit", finishBeforeLeaving, true);
   stayQuietWhile(() => recorder !== null && isLive() && (handsFree.isBusy || gate.isClosed));
@@ -179,6 +201,7 @@ if (toggle) {
   document.addEventListener("click", ({ target }) => target.closest(".interview-desk :is(a, button, [data-component])") && typed());
   document.addEventListener("onsite:code", ({ detail: { before, text, starter } }) => {
     typed();
+    code = text;
     if (recorder && hasOwnCode(text, starter) && !hasOwnCode(before, starter)) recorder.mark("code");
   });
 

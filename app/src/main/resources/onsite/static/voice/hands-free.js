@@ -5,12 +5,14 @@ import { byId } from "../shared/dom.js";
 const QUIET_MILLIS = 4000;
 const SETTLE_MILLIS = 15_000;
 const POLL_MILLIS = 300;
+/** A reply usually takes this long anyway. */
+const BEHIND_MILLIS = 3000;
 
 /** A message's id is this prefix and its sequence number. */
 const MESSAGE_ID_PREFIX = "said-";
 
 /** @typedef {{ id: string, text: string }} Turn */
-/** @typedef {{ speaking: boolean, transcribing: boolean, turns: Turn[] }} Heard */
+/** @typedef {{ speaking: boolean, transcribing: boolean, turns: Turn[], backlog?: number }} Heard `backlog` is in milliseconds */
 /** @typedef {{ text: string, lineId: string }} Spoken `lineId` is the id of its message, or "" until that's shown */
 
 /** @param {number} millis */
@@ -29,6 +31,8 @@ function lineFromPreviousPage({ id, text }) {
 export class HandsFree {
   speaking = false;
   #transcribing = false;
+  #backlog = 0;
+  #caughtUpAt = Date.now();
   #sending = 0;
   #spokeAt = 0;
   #owesQuiet = false;
@@ -51,7 +55,9 @@ export class HandsFree {
   }
 
   /** @param {Heard} heard */
-  hear({ speaking, transcribing, turns }) {
+  hear({ speaking, transcribing, turns, backlog = 0 }) {
+    this.#backlog = backlog;
+    if (backlog === 0) this.#caughtUpAt = Date.now();
     this.speaking = speaking;
     this.#transcribing = transcribing;
     if (speaking) this.#spokeAt = Date.now();
@@ -132,7 +138,9 @@ export class HandsFree {
   #show() {
     const correcting = !byId("voice-correction").hidden;
     const heard = this.#latest.text && `Heard: “${this.#latest.text}”`;
-    byId("voice-heard").textContent = this.speaking || this.#transcribing ? "Listening…" : heard;
+    const isBehind = Date.now() - this.#caughtUpAt > BEHIND_MILLIS;
+    const listening = isBehind ? `Catching up on ${Math.max(2, Math.round(this.#backlog / 1000))} seconds of speech…` : "Listening…";
+    byId("voice-heard").textContent = this.speaking || this.#transcribing ? listening : heard;
     byId("voice-heard").hidden = correcting;
     byId("voice-correct").hidden = correcting || !findForm() || !this.#correctableLine();
   }

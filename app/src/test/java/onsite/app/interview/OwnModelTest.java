@@ -33,6 +33,7 @@ import onsite.app.platform.store.Transcript;
 import onsite.localmodels.speech.SpeechTranscript;
 import onsite.localmodels.speech.TimeRange;
 import onsite.localmodels.speech.Utterance;
+import org.jsoup.Jsoup;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -74,7 +75,7 @@ class OwnModelTest {
 
     @BeforeEach
     void turnOn() throws Exception {
-        post("/setup/language-model", Map.of("address", chat.address(), "model", "tiny", "key", KEY));
+        chat.connect(api, KEY);
         decide("{'facts':[]}");
     }
 
@@ -337,28 +338,101 @@ class OwnModelTest {
         assertThat(settings()).content().contains(KEY);
         try (var other = new ChatServer()) {
             post("/setup/language-model", Map.of("address", other.address(), "model", "other"));
-            assertThat(api.form("/setup/language-model/test", Map.of()).body()).contains("follow its instructions");
-            other.behave(_ -> ChatServer.saying("{\"facts\":[\"1\"]}"));
+
             assertThat(api.form("/setup/language-model/test", Map.of()).body()).contains("It works");
             assertThat(other.requests().getFirst().authorization()).isEmpty();
         }
     }
 
+    private static List<String> exam() throws Exception {
+        post("/setup/language-model/exam", Map.of());
+        return ChatServer.examResults(api, "/setup/language-model/exam", "/setup");
+    }
+
     @Test
-    void setupFindsAContextThatIsTooSmallForAReading() throws Exception {
-        post("/setup/language-model", Map.of("address", chat.address(), "model", "small"));
-        ChatServer.Response turn = ChatServer.saying("{\"facts\":[\"1\"]}");
-
-        chat.behave(
-                request -> request.text().length() < 12_000 ? turn : new ChatServer.Response(400, "n_keep >= n_ctx"));
-        assertThat(api.form("/setup/language-model/test", Map.of()).body())
-                .contains("longer request failed", "raise that to 16,384");
-
+    void theExamFindsAContextThatIsTooSmallForAReading() throws Exception {
         chat.behave(request -> request.text().length() < 12_000
-                ? turn
-                : ChatServer.saying(ScriptedReader.CONVINCED.reply(request.text())));
-        assertThat(api.form("/setup/language-model/test", Map.of()).body())
-                .contains("replied as an interviewer, and as a reader");
+                ? ChatServer.saying("Sure!")
+                : new ChatServer.Response(400, "n_keep >= n_ctx"));
+        assertThat(exam().getLast()).contains("The exam stopped", "raise that to 16,384");
+
+        chat.behave(request -> ChatServer.saying(
+                request.text().contains("## Rubrics") ? ScriptedReader.CONVINCED.reply(request.text()) : "Sure!"));
+        assertThat(exam()).extracting(row -> row.split("\\.", -1)[0]).containsExactly("Passed", "Failed", "Passed");
+    }
+
+    @Test
+    void aModelOnlyGetsTheJobsThatItHasPassed() throws Exception {
+        post("/setup/language-model", Map.of("address", chat.address(), "model", "weak"));
+        assertThat(page("/setup")).containsPattern("about 18 requests and [\\d,]+ tokens");
+        assertThat(api.form("/language-model/offer", Map.of()).body()).contains("weak has to pass");
+        assertThat(say(explained(), "/ask", "Are there duplicates?")).contains("Values can repeat");
+        assertThat(chat.requests()).isEmpty();
+
+        decide("Sure!");
+        assertThat(exam())
+                .allMatch(row -> row.startsWith("Failed. It "))
+                .anyMatch(row -> row.contains("built-in interviewer"));
+        chat.requests().clear();
+        say(explained(), "/ask", "Are there duplicates?");
+        String room = post("/design/url-shortener", Map.of());
+        post(
+                room + "/draw",
+                Map.of("text", "components:\n  web: {kind: service, calls: [db]}\n  db: {kind: database}\n"));
+        say(room, "/say", "The web service writes each link to the db, and reads it from there.");
+        post(room + "/go", Map.of("step", "deep-dive", "review", "yes"));
+        assertThat(chat.requests()).isEmpty();
+    }
+
+    @Test
+    void theOfferEndsWithAnAnswer() throws Exception {
+        post("/setup/language-model/off", Map.of());
+        assertThat(page("/design/url-shortener")).contains("/language-model/offer");
+        assertThat(api.form("/language-model/offer", Map.of()).body()).contains("Connect a model", "API key");
+
+        api.form("/language-model/offer", Map.of("answer", "no"));
+        assertThat(api.form("/language-model/offer", Map.of()).body()).doesNotContain("<form");
+    }
+
+    @Test
+    void theDebriefShowsWhatTheRoundUsed() throws Exception {
+        chat.behave(_ -> new ChatServer.Response(200, """
+                {"choices": [{"message": {"content": "{\\"say\\": \\"Go on.\\", \\"help\\": 0}"}}],
+                 "usage": {"prompt_tokens": 2400, "completion_tokens": 100, "prompt_tokens_details": {"cached_tokens": 2000}}}"""));
+        String round = explained();
+        say(round, "/ask", "Are there duplicates?");
+        post(round + "/end", Map.of());
+        assertThat(Jsoup.parse(page(post(round + "/predict", Map.of("guess", "no"))))
+                        .select("aside")
+                        .text())
+                .contains("2 requests, 5,000 tokens (80% cached)");
+    }
+
+    @Test
+    void aRequestStartsLikeTheOneBeforeAndMarksWhatWasTranscribed() throws Exception {
+        decide("{'say':'Go on.','help':0}");
+        String room = post("/design/url-shortener", Map.of());
+        post(room + "/say", Map.of("text", "For the links I think I would use", "spoken", "yes"));
+        post(room + "/say", Map.of("text", "post grass with a read replica.", "spoken", "yes"));
+        post(room + "/observe", Map.of("quiet", "yes"));
+        post(room + "/say", Map.of("text", "Hmm, let me think for a second.", "spoken", "yes"));
+        say(room, "/say", "Each link is one row, keyed by its code.");
+
+        assertThat(Jsoup.parse(page(room)).select("#talk-log .me .prose").eachText())
+                .hasSize(3)
+                .contains("For the links I think I would use post grass with a read replica.");
+        assertThat(chat.requests()).hasSize(2);
+        String first = chat.requests().getFirst().text();
+        String second = chat.requests().getLast().text();
+        assertThat(second).startsWith(first.substring(0, first.indexOf("read replica")));
+        assertThat(second)
+                .containsPattern("replica.\",\\s+\"transcribed")
+                .doesNotContainPattern("its code.\",\\s+\"transcribed");
+
+        String round = post("/interview/two-sum", Map.of());
+        post(round + "/ask", Map.of("item", "0", "text", "I'd use a hash mop.", "spoken", "yes"));
+        say(round, "/ask", "One pass is enough.");
+        assertThat(chat.requests().getLast().text()).containsPattern("mop.\",\\s+\"transcribed");
     }
 
     @Test

@@ -139,6 +139,11 @@ public record CandidateMessage(String text, DialogueAct act, boolean describesPl
                         && !clauses[1].matches("(?is).*(\\b(but|except)\\b|[?\\d]).*"));
     }
 
+    /// Such as "Let me think for a second", which needs no model.
+    public boolean onlyAsksForTime() {
+        return act == DialogueAct.ASK_MOMENT && isTerse() && text.chars().noneMatch(Character::isDigit);
+    }
+
     /// Whether it gives a complexity, and too little else to describe a solution.
     boolean isOnlyAboutCosts() {
         return !claim.isEmpty()

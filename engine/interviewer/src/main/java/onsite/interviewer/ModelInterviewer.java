@@ -1,8 +1,11 @@
 package onsite.interviewer;
 
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import onsite.coach.mock.BigO;
@@ -28,6 +31,9 @@ record ModelInterviewer(Situation now) {
                 prepared.put(number.toString(), fact.question() + " " + fact.answer());
             }
         });
+        SequencedMap<String, String> listenFor = ModelObservations.listenFor(now.brief());
+        Set<String> lasting = new HashSet<>(listenFor.keySet());
+        lasting.addAll(List.of(TurnRequest.TOPICS, "approach", "complexity", "hints"));
         return new TurnRequest(
                         now.brief().statement(),
                         prepared,
@@ -35,7 +41,8 @@ record ModelInterviewer(Situation now) {
                         notes(),
                         now.draft().text().get(),
                         now.transcript().exchanges(message))
-                .listeningFor(ModelObservations.listenFor(now.brief()));
+                .listeningFor(listenFor)
+                .withLasting(lasting);
     }
 
     private SequencedMap<String, String> topics() {

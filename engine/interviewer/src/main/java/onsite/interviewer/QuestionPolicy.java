@@ -193,12 +193,13 @@ public final class QuestionPolicy implements InterviewPolicy {
         notes.put("rules", "Give no hints in this round. You have no name, team or company, so invent none.");
         notes.put("clock", SmallTalk.timeLeft(left()));
         return new TurnRequest(
-                now.question().statement(),
-                new LinkedHashMap<>(),
-                topics,
-                notes,
-                "",
-                transcript().exchanges(said.text()));
+                        now.question().statement(),
+                        new LinkedHashMap<>(),
+                        topics,
+                        notes,
+                        "",
+                        transcript().exchanges(said.text()))
+                .withLasting(Set.of(TurnRequest.TOPICS, "rules"));
     }
 
     @Override

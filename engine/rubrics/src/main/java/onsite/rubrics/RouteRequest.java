@@ -1,11 +1,13 @@
 package onsite.rubrics;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -14,13 +16,15 @@ import java.util.stream.Stream;
 /// @param requests what each type of request does, by id
 /// @param given the data that no request has to write
 /// @param boxes the names on the board, without [#CLIENTS]
+/// @param transcribed the candidate's messages that came from speech recognition
 public record RouteRequest(
         String problem,
         Map<String, String> requests,
         List<String> given,
         List<String> boxes,
         List<Arrow> arrows,
-        List<Exchange> conversation) {
+        List<Exchange> conversation,
+        Set<String> transcribed) {
     public static final String CLIENTS = "Clients";
 
     private static final int STEPS_MAX = 40;
@@ -48,8 +52,10 @@ public record RouteRequest(
     }
 
     public String text() {
-        return Resources.prompt(
-                "routes.md", Map.of("round", Resources.JSON.valueToTree(this).toPrettyString()));
+        ObjectNode round = Resources.JSON.valueToTree(this);
+        round.remove("transcribed");
+        round.set("conversation", Exchange.toJson(conversation, transcribed));
+        return Resources.prompt("routes.md", Map.of("round", round.toPrettyString()));
     }
 
     /// Drops unknown boxes, steps with neither a quote nor an arrow, and settings without a quote.

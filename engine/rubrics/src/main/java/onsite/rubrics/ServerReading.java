@@ -1,8 +1,6 @@
 package onsite.rubrics;
 
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,15 +19,11 @@ public record ServerReading<E extends Exception>(Model<E> model) {
         String reply(List<String> conversation) throws E;
     }
 
-    /// Sends the exam's longest request, which shows whether the model's context and token limit are large enough.
-    ///
-    /// @return whether its reply is complete; it may still be wrong
-    public boolean handlesLongRequest() throws E {
-        List<Answer> longest = Collections.max(
-                batches(Exam.WHOLE.answers()),
-                Comparator.comparingInt(
-                        batch -> new ReadingRequest(batch, 0).text().length()));
-        return ask(longest).problems().isEmpty();
+    /// The requests of the whole exam, without corrections.
+    public static List<String> examRequests() {
+        return batches(Exam.WHOLE.answers()).stream()
+                .map(batch -> new ReadingRequest(batch, 0).text())
+                .toList();
     }
 
     /// Gives the rest of the exam, and stops as soon as the model can't pass.

@@ -14,7 +14,7 @@ import java.util.Set;
 ///     `probe` instead, and the built-in interviewer speaks for them
 /// @param heard what it noted, each with a quote that is the candidate's
 /// @param movesOn whether it takes the round to its next stage or question
-/// @param examined whether its notes count without a click; see [NoteTakingExam]
+/// @param examined whether its notes count without a click; see [InterviewerExam]
 public record Turn(
         List<String> facts,
         boolean unknown,

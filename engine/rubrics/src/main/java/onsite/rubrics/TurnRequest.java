@@ -3,6 +3,7 @@ package onsite.rubrics;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -10,9 +11,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import onsite.exercise.interview.Level;
 
 /// A request that asks a model what the interviewer does next, and the check of its reply. The model never writes a
@@ -25,6 +28,9 @@ import onsite.exercise.interview.Level;
 /// @param work the candidate's code or drawing, and its results; may be empty
 /// @param conversation ends with the message to react to
 /// @param listenFor what to take notes on, by id: a description, and the form of its value
+/// @param lasting the keys in `notes` and `listenFor` whose values hardly change during a round. They come before the
+///     conversation, and the others after it, so that a server can cache the start of the request
+/// @param transcribed the candidate's messages that came from speech recognition
 public record TurnRequest(
         String statement,
         SequencedMap<String, String> facts,
@@ -32,7 +38,14 @@ public record TurnRequest(
         SequencedMap<String, String> notes,
         String work,
         List<Exchange> conversation,
-        SequencedMap<String, String> listenFor) {
+        SequencedMap<String, String> listenFor,
+        Set<String> lasting,
+        Set<String> transcribed) {
+    /// In [#lasting], these stand for all topics, and for the work.
+    public static final String TOPICS = "topics";
+
+    public static final String WORK = "work";
+
     private static final String UNKNOWN = "unknown";
     private static final String HINT = "hint";
     private static final int QUESTION_WORDS_MAX = 30;
@@ -54,6 +67,9 @@ public record TurnRequest(
     /// Keeps a long round within a small context.
     private static final int EXCHANGES_MAX = 40;
 
+    /// Dropping one at a time would change the start of every request.
+    private static final int EXCHANGES_DROPPED = 10;
+
     private static final int VALUE_CHARACTERS_MAX = 500;
 
     /// A request that takes no notes.
@@ -64,7 +80,7 @@ public record TurnRequest(
             SequencedMap<String, String> notes,
             String work,
             List<Exchange> conversation) {
-        this(statement, facts, topics, notes, work, conversation, new LinkedHashMap<>());
+        this(statement, facts, topics, notes, work, conversation, new LinkedHashMap<>(), Set.of(), Set.of());
     }
 
     /// A request without private notes.
@@ -78,7 +94,32 @@ public record TurnRequest(
     }
 
     public TurnRequest listeningFor(SequencedMap<String, String> wanted) {
-        return new TurnRequest(statement, facts, topics, notes, work, conversation, wanted);
+        return new TurnRequest(statement, facts, topics, notes, work, conversation, wanted, lasting, transcribed);
+    }
+
+    public TurnRequest withTopics(SequencedMap<String, String> all) {
+        return new TurnRequest(statement, facts, all, notes, work, conversation, listenFor, lasting, transcribed);
+    }
+
+    public TurnRequest withNotes(SequencedMap<String, String> all) {
+        return new TurnRequest(statement, facts, topics, all, work, conversation, listenFor, lasting, transcribed);
+    }
+
+    public TurnRequest withLasting(Set<String> keys) {
+        return new TurnRequest(statement, facts, topics, notes, work, conversation, listenFor, keys, transcribed);
+    }
+
+    /// Marks these messages, too.
+    public TurnRequest withTranscribed(Collection<String> messages) {
+        Set<String> all = Stream.concat(transcribed.stream(), messages.stream())
+                .filter(each -> !each.isBlank())
+                .collect(Collectors.toSet());
+        return new TurnRequest(statement, facts, topics, notes, work, conversation, listenFor, lasting, all);
+    }
+
+    /// The JSON Schema of a reply. It's the same for every request, because some servers cache it with the prompt.
+    public static String schema() {
+        return Resources.text("turn.schema.json");
     }
 
     /// A rubric's criteria as topics.
@@ -103,19 +144,35 @@ public record TurnRequest(
     String json() {
         ObjectNode round = Resources.JSON.createObjectNode().put("statement", statement);
         round.set("facts", Resources.JSON.valueToTree(facts));
-        round.set("topics", Resources.JSON.valueToTree(topics));
-        if (!listenFor.isEmpty()) {
-            round.set("listenFor", Resources.JSON.valueToTree(listenFor));
+        if (lasting.isEmpty()) {
+            putState(round, _ -> true);
+            round.set("conversation", Exchange.toJson(recent(), transcribed));
+        } else {
+            putState(round, lasting::contains);
+            round.set("conversation", Exchange.toJson(recent(), transcribed));
+            putState(round.putObject("now"), key -> !lasting.contains(key));
         }
-        if (!notes.isEmpty()) {
-            round.set("private", Resources.JSON.valueToTree(notes));
-        }
-        if (!work.isBlank()) {
-            round.set("work", Resources.JSON.valueToTree(work.lines().toList()));
-        }
-        int first = Math.max(0, conversation.size() - EXCHANGES_MAX);
-        round.set("conversation", Resources.JSON.valueToTree(conversation.subList(first, conversation.size())));
         return round.toPrettyString();
+    }
+
+    private void putState(ObjectNode json, Predicate<String> wanted) {
+        if (wanted.test(TOPICS)) {
+            json.set(TOPICS, Resources.JSON.valueToTree(topics));
+        }
+        listenFor.keySet().stream()
+                .filter(wanted)
+                .forEach(key -> json.withObjectProperty("listenFor").put(key, listenFor.get(key)));
+        notes.keySet().stream()
+                .filter(wanted)
+                .forEach(key -> json.withObjectProperty("private").put(key, notes.get(key)));
+        if (wanted.test(WORK) && !work.isBlank()) {
+            json.set(WORK, Resources.JSON.valueToTree(work.lines().toList()));
+        }
+    }
+
+    private List<Exchange> recent() {
+        int excess = Math.max(0, conversation.size() - EXCHANGES_MAX);
+        return conversation.subList(Math.ceilDiv(excess, EXCHANGES_DROPPED) * EXCHANGES_DROPPED, conversation.size());
     }
 
     /// Drops unknown ids, and whatever rests on words that the candidate didn't say.

@@ -2,14 +2,16 @@ package onsite.browser;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.microsoft.playwright.Page;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
+import onsite.rubrics.InterviewerExam;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,14 +19,26 @@ import org.junit.jupiter.api.io.TempDir;
 /// The candidate's own language model, from Setup to its first question.
 @ExtendWith(Stage.class)
 final class OwnModelTest {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    /// Passes the exam for talking, fails the others, and makes the design interview wait.
+    private static String reply(String request, CompletableFuture<String> text) {
+        return request.contains("go with Postgres")
+                ? text.join().replace('\'', '"')
+                : InterviewerExam.TALKING.sampleReply(request).orElse("Sure!");
+    }
+
     /// @param text JSON, in which `'` stands for `"`
     private static HttpServer replyingWith(CompletableFuture<String> text) throws IOException {
         var server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/v1/chat/completions", exchange -> {
             try (exchange) {
-                byte[] body = ("{\"choices\": [{\"message\": {\"content\": \""
-                                + text.join().replace("'", "\\\"") + "\"}}]}")
-                        .getBytes(StandardCharsets.UTF_8);
+                String request = JSON.readTree(exchange.getRequestBody())
+                        .at("/messages/0/content")
+                        .asText();
+                ObjectNode response = JSON.createObjectNode();
+                response.putArray("choices").addObject().putObject("message").put("content", reply(request, text));
+                byte[] body = JSON.writeValueAsBytes(response);
                 exchange.sendResponseHeaders(200, body.length);
                 exchange.getResponseBody().write(body);
             }
@@ -40,11 +54,15 @@ final class OwnModelTest {
         try (Onsite onsite = Onsite.start(home);
                 Visit visit = stage.visit(onsite)) {
             Page page = visit.open("/setup#language-model").page();
+            page.locator("#provider").selectOption("other");
             page.locator("#address")
                     .fill("http://127.0.0.1:" + model.getAddress().getPort());
+            visit.button("List its models").click();
             page.locator("#model").fill("tiny");
             page.locator("#model").press("Enter");
-            assertThat(visit.button("Turn it off")).isVisible();
+            assertThat(page.locator("#tested")).containsText("It works");
+            visit.button("Start the exam").click();
+            assertThat(page.locator("#model-exam dd b")).hasText(new String[] {"Passed.", "Failed.", "Failed."});
             visit.seeNoBarrier("Setup with a language model");
 
             visit.open("/design/url-shortener");

@@ -12,6 +12,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import onsite.app.exercises.assisted.ScriptedAssistant.Reply;
 import onsite.app.platform.modelclient.LanguageModelClient;
+import onsite.app.platform.modelclient.ReplyFormat;
 import onsite.app.platform.refusal.RefusalException;
 import onsite.app.platform.refusal.RefusalReason;
 import onsite.app.platform.refusal.Refusals;
@@ -158,7 +159,7 @@ record AssistedActions(
     }
 
     void allow(LanguageModelClient model) {
-        add(new AssistedEvent.Allowed(model.server().consentAddress()));
+        add(new AssistedEvent.Allowed(model.server().serverDigest()));
     }
 
     /// Blocks until the model replies. If it fails, the conversation is unchanged.
@@ -173,7 +174,7 @@ record AssistedActions(
         messages.add(new LanguageModelClient.Message("user", checked(text)));
         String reply;
         try {
-            reply = model.reply(messages);
+            reply = model.reply(messages, ReplyFormat.TEXT);
         } catch (LanguageModelClient.Unavailable e) {
             throw new RefusalException(RefusalReason.OTHER_SERVER_FAILED, "No reply", e.sentence());
         }

@@ -21,6 +21,7 @@ import onsite.app.platform.modelclient.LanguageModelClient;
 import onsite.app.platform.practice.Recommendation;
 import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.rounds.DebriefView;
+import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.session.Session;
 import onsite.app.platform.session.SessionRunner;
 import onsite.app.platform.session.SessionStartView;
@@ -127,7 +128,7 @@ public final class AssistedSessionType implements SessionType<AssistedEvent, Ass
                             request, round.mockRound(), round.exercise().id())
                     : Optional.empty();
             var view = new AssistedRoomView(
-                    session.address(), round, app.ownModel().get().map(LanguageModelClient::server), app.now(), panel);
+                    session.address(), round, app.model(request).server(), app.now(), panel);
             app.show(request, "exercises/assisted/room", name, Section.PRACTICE, view);
         }
     }
@@ -140,7 +141,10 @@ public final class AssistedSessionType implements SessionType<AssistedEvent, Ass
         var debrief = AssistedDebrief.of(session.state(), session.score());
         var view = new Over(
                 debrief,
-                app.rooms().apply(user.person()).withOptionalWords(mockRound, debrief.shared()),
+                app.rooms()
+                        .apply(user.person())
+                        .withOptionalWords(mockRound, debrief.shared())
+                        .withUsage(user.journal().modelUsage(RoundState.subject(mockRound))),
                 app.panels().help(app, user, mockRound),
                 session.address(),
                 onward,
@@ -235,15 +239,18 @@ public final class AssistedSessionType implements SessionType<AssistedEvent, Ass
         return actions;
     }
 
-    private LanguageModelClient model() {
-        return app.ownModel()
-                .get()
+    private LanguageModelClient model(AssistedActions actions, Context context) {
+        return app.model(context)
+                .client(RoundState.subject(actions.round().mockRound()))
                 .orElseThrow(() -> Refusals.conflict("No model", "Your language model is off. See Setup."));
     }
 
     private void allow(AssistedActions actions, Context context) {
-        LanguageModelClient model = model();
-        if (!FormParams.field(context, "address").equals(model.server().consentAddress())) {
+        LanguageModelClient model = model(actions, context);
+        // The page only has the digest, because a group's address isn't for its members. A script may name the address.
+        String named = FormParams.field(context, "address");
+        if (!named.equals(model.server().serverDigest())
+                && !named.equals(model.server().consentAddress())) {
             throw Refusals.conflict("Another model", "Your model has changed. Reload the page.");
         }
         actions.allow(model);
@@ -276,7 +283,7 @@ public final class AssistedSessionType implements SessionType<AssistedEvent, Ass
         if (FormParams.field(context, "model").isEmpty()) {
             actions.ask(text, request);
         } else {
-            actions.ask(text, model());
+            actions.ask(text, model(actions, context));
         }
     }
 

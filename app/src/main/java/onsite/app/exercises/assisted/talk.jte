@@ -52,7 +52,7 @@
             This sends your code, the task, the test results and your requests to ${model.recipient()},
             which is another computer${unencrypted}.
           </p>
-          <button class="small" name="address" value="${model.consentAddress()}">Allow for this round</button>
+          <button class="small" name="address" value="${model.serverDigest()}">Allow for this round</button>
         </form>
       </details>
       @endif

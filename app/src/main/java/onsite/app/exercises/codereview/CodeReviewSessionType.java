@@ -21,6 +21,7 @@ import onsite.app.platform.context.Workspace;
 import onsite.app.platform.practice.PracticeSnapshot;
 import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.registry.ExerciseRegistry;
+import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.session.EventCodec;
 import onsite.app.platform.session.Session;
 import onsite.app.platform.session.SessionRunner;
@@ -128,7 +129,10 @@ record CodeReviewSessionType(
                 ReviewDebrief.of(session.state(), session.score(), exercise, all, onward, user.next(exercise.id()));
         String mockRound = session.state().mockRound();
         var debrief = measured.inRound(
-                app.rooms().apply(user.person()).withOptionalWords(mockRound, measured.shared()),
+                app.rooms()
+                        .apply(user.person())
+                        .withOptionalWords(mockRound, measured.shared())
+                        .withUsage(user.journal().modelUsage(RoundState.subject(mockRound))),
                 app.panels().help(app, user, mockRound));
         app.show(request, "exercises/codereview/debrief", "Debrief: " + exercise.name(), Section.PRACTICE, debrief);
     }

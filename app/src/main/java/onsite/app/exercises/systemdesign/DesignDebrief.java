@@ -85,7 +85,8 @@ public record DesignDebrief(
         Optional<DeepDiveQuestion> dive = marks.weakest().flatMap(Flaw::dive);
         Optional<SimulationOutcome> outcome =
                 dive.map(it -> over.measured().get(it.id())).or(over::measuredPeak);
-        DebriefView shared = shared(session, user, rounds, links(over, lessons));
+        DebriefView shared = shared(session, user, rounds, links(over, lessons))
+                .withUsage(user.journal().modelUsage(RoundState.subject(over.mockRound())));
         Optional<RoundState> round = DesignSessionType.round(user, over.mockRound());
         Optional<ReadingView> pending = shared.words()
                 .or(() -> round.flatMap(it -> sharedReading(user, it)))

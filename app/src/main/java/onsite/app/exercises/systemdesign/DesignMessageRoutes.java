@@ -19,6 +19,7 @@ import onsite.app.platform.web.FormParams;
 import onsite.coach.session.TimedEvent;
 import onsite.interviewer.Line;
 import onsite.interviewer.Observation;
+import onsite.interviewer.Topic;
 import onsite.interviewer.TurnResult;
 import onsite.systemdesign.session.DesignEvent;
 import onsite.systemdesign.session.DesignSession;
@@ -43,15 +44,34 @@ record DesignMessageRoutes(AppContext app, SerialTaskRunner simulations) {
         }
         DesignSession now = events.isEmpty() ? session.state() : session.after(events);
         TurnResult turn = new DesignTurn(app, simulations, context, session, now).replyTo(text);
-        events.addAll(DesignEvent.of(turn, now));
+
         // A reply takes seconds, in which the page may save a drawing. That mustn't drop the message.
         Session<DesignEvent, DesignSession> latest = session.reloaded();
+        boolean isSpeech = context.formParam("spoken") != null && events.isEmpty();
+        events.addAll(isSpeech ? asSpeech(turn, latest.state()) : DesignEvent.of(turn, now));
         boolean repeated = latest.state().lines().stream()
                 .skip(session.state().lines().size())
                 .anyMatch(line -> line.byCandidate() && line.words().equals(text));
         if (!repeated && !latest.state().isOver()) {
             append(latest, events, turn);
         }
+    }
+
+    /// The pieces of a spoken explanation grow into one message, until the interviewer replies.
+    private static List<DesignEvent> asSpeech(TurnResult turn, DesignSession now) {
+        String earlier = now.transcript()
+                .all()
+                .unfinished()
+                .map(Line::words)
+                .filter(words -> turn.reply().topic() instanceof Topic.Unfinished && words.length() < CHARACTERS_MAX)
+                .orElse("");
+        List<DesignEvent> events = new ArrayList<>();
+        if (!earlier.isEmpty()) {
+            events.add(new DesignEvent.Withdraw());
+        }
+        DesignEvent.of(turn, now)
+                .forEach(event -> events.add(event instanceof DesignEvent.Talk talk ? talk.asSpeech(earlier) : event));
+        return events;
     }
 
     /// Stores a turn, and does what the candidate asked for in it.

@@ -82,6 +82,11 @@ public record DesignRoomView(
     }
 
     /// The interview's URL, which its forms post to.
+    /// Empty while the built-in interviewer talks.
+    public Optional<String> modelName() {
+        return app.languageModels().of(session.store().journal().person()).interviewerName();
+    }
+
     public String address() {
         return session.address();
     }

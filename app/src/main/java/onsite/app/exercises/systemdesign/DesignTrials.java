@@ -7,8 +7,11 @@ import java.util.Map;
 import java.util.Optional;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.modelclient.LanguageModelClient;
+import onsite.app.platform.modelclient.ModelAccess;
+import onsite.app.platform.modelclient.ModelJob;
 import onsite.app.platform.modelclient.ModelTurns;
 import onsite.app.platform.refusal.Refusals;
+import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.session.Session;
 import onsite.app.platform.store.SerialTaskRunner;
 import onsite.coach.session.TimedEvent;
@@ -112,7 +115,9 @@ record DesignTrials(AppContext app, SerialTaskRunner simulations, boolean waits)
 
     /// Blocks until the model in Setup has replied. If it fails, the earlier notes or the guesses stand.
     Session<DesignEvent, DesignSession> withNotes(Session<DesignEvent, DesignSession> session) {
-        Optional<LanguageModelClient> model = app.ownModel().get();
+        ModelAccess access = app.languageModels().of(session.store().journal().person());
+        Optional<LanguageModelClient> model =
+                access.noteTaker(RoundState.subject(session.state().mockRound()));
         if (model.isEmpty()
                 || !session.state().review().needsNotes()
                 || ModelTurns.keepsFailing(DesignTurn.failureAges(app, session))) {
@@ -125,7 +130,7 @@ record DesignTrials(AppContext app, SerialTaskRunner simulations, boolean waits)
         } catch (LanguageModelClient.Unavailable _) {
             notes = Optional.empty();
         }
-        var source = app.ownModel().takesNotes(app.now()) ? Evidence.Source.NOTED : Evidence.Source.PROPOSED;
+        var source = access.hasPassed(ModelJob.NOTES) ? Evidence.Source.NOTED : Evidence.Source.PROPOSED;
         Session<DesignEvent, DesignSession> latest = withNewTalk(session);
         return notes.map(it -> latest.append(new DesignEvent.Trace(it, source))).orElse(latest);
     }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.modelclient.ModelTurns;
+import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.session.Session;
 import onsite.app.platform.store.SerialTaskRunner;
 import onsite.app.platform.web.FormParams;
@@ -61,7 +62,8 @@ record DesignTurn(
     }
 
     private TurnLoop.Model model() {
-        TurnLoop.Model model = ModelTurns.of(context, app.ownModel(), failureAges(app, session), app.now());
+        TurnLoop.Model model = ModelTurns.of(
+                context, app.model(context), RoundState.subject(now.mockRound()), failureAges(app, session));
         return ModelTurns.isGiven(context)
                 ? request -> model.decide(() -> DesignTurns.withLaterDives(request.get(), now))
                 : model;

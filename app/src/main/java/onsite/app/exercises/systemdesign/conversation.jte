@@ -54,8 +54,8 @@
       <textarea id="say" name="text" rows="2" maxlength="5000" required placeholder="Talk to your interviewer"
           aria-label="Your message"></textarea>
       <button class="square" aria-label="Send" title="Send (Enter)">${Icons.of("send")}</button>
-      @if(view.app().ownModel().name().isPresent())
-      <p class="hint-line while-busy">${view.app().ownModel().name().get()} is thinking.</p>
+      @if(view.modelName().isPresent())
+      <p class="hint-line while-busy">${view.modelName().get()} is thinking.</p>
       @endif
     </form>
   </div>

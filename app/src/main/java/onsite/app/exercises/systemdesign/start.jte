@@ -29,6 +29,7 @@
     </ul>
   </section>
   <section aria-labelledby="levels">
+    @template.platform.modelclient.offer-slot()
     <div class="list-head"><h2 id="levels">${start.open().isPresent() ? "Start another one" : "Or choose a level"}</h2></div>
     <ul class="tasks rounds">
       @for(Level level : Level.values())

@@ -74,6 +74,9 @@
       <li><a href="/teaching">Teaching</a></li>
       <li><a href="/people">People and invitations</a></li>
       @endif
+      @if(chrome.visitor().is(Role.ADMINISTRATOR))
+      <li><a href="/language-model">The group's language model</a></li>
+      @endif
       <li><a href="/plan#target">Your interview and study time</a></li>
       <li><a href="/export.json" download>Download your data</a></li>
       <li><a href="/erase">Erase data</a></li>

@@ -2,6 +2,7 @@ package onsite.app.interview.conversation;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -126,13 +127,26 @@ public final class InterviewerTurn {
                 .filter(each -> !each.getValue().failure().isEmpty())
                 .map(each -> item.used().minus(item.at(each.getKey())))
                 .toList();
-        return new TurnLoop(
-                policy,
-                ModelTurns.of(
-                        request.context(),
-                        mock.app().ownModel(),
-                        failureAges,
-                        mock.app().now()));
+        TurnLoop.Model model =
+                ModelTurns.of(request.context(), mock.app().model(mock.user()), round.subject(), failureAges);
+        return new TurnLoop(policy, asked -> model.decide(() -> asked.get().withTranscribed(transcribed(policy))));
+    }
+
+    private boolean isSpoken() {
+        return request.context().formParam("spoken") != null;
+    }
+
+    /// The candidate's messages that came from speech recognition, including the new one.
+    private List<String> transcribed(InterviewPolicy policy) {
+        List<String> messages =
+                new ArrayList<>(isSpoken() ? List.of(policy.message().text()) : List.of());
+        item.asked().stream()
+                .filter(each -> item.reply(each.seq()).transcribed())
+                .forEach(each -> messages.add(each.text()));
+        item.approaches().stream()
+                .filter(each -> item.reply(each.seq()).transcribed())
+                .forEach(each -> messages.add(each.text()));
+        return messages;
     }
 
     /// Answers a question that the candidate picked from the suggestions.
@@ -173,8 +187,9 @@ public final class InterviewerTurn {
                 .reduce(Costs.NONE, Costs::updatedBy);
         // A friend takes their own notes, and a question round has none.
         boolean observes = !mock.isWithFriend(round) && !item.exercise().is(ExerciseId.QUESTION);
-        Optional<InterviewerReply> reply =
-                stored(turn).map(it -> observes ? it.observing(new ObservationRecorder(request).of(heard)) : it);
+        Optional<InterviewerReply> reply = stored(turn)
+                .map(it -> observes ? it.observing(new ObservationRecorder(request).of(heard)) : it)
+                .map(it -> isSpoken() || heard.replacesUnfinished() ? it.toSpeech() : it);
         if (heard.intent() == Intent.APPROACH) {
             add(new MockEvent.Approach(item.index(), heard.text(), claimed, reply));
         } else {

@@ -51,7 +51,9 @@ public record RoundDebrief(MockUserContext mock, RoundState round, RoundResult r
     }
 
     public DebriefView debrief() {
-        return withWords().withNote(mock.sessions().firstSight().of(round).note());
+        return withWords()
+                .withNote(mock.sessions().firstSight().of(round).note())
+                .withUsage(mock.user().journal().modelUsage(round.subject()));
     }
 
     private DebriefView withWords() {

@@ -5,12 +5,12 @@ import io.javalin.http.Context;
 import io.javalin.http.Handler;
 import io.javalin.http.HandlerType;
 import io.javalin.http.HttpStatus;
-import java.util.Optional;
 import java.util.stream.IntStream;
 import onsite.app.platform.answers.Subject;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.modelclient.LanguageModelClient;
-import onsite.app.platform.modelclient.LlmEndpoint;
+import onsite.app.platform.modelclient.ModelAccess;
+import onsite.app.platform.modelclient.ModelJob;
 import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.rounds.ReadingView;
 import onsite.app.platform.web.FormParams;
@@ -74,13 +74,14 @@ public final class ReadingPages implements Routes {
     private void show(Context context, UserContext user, Subject subject, String error, String pasted) {
         boolean running = server.isRunning(user, subject); // first, so that a job that ends now isn't missed
         Reading reading = subject.reading(user.journal());
-        Optional<LlmEndpoint> model = readings.app().ownModel().get().map(LanguageModelClient::server);
-        boolean examined = model.filter(it -> readings.app()
-                        .ownModel()
-                        .exams()
-                        .hasPassed(it, readings.app().now()))
-                .isPresent();
-        var view = new ReadingPageView(subject, reading, model, examined, error, pasted);
+        ModelAccess model = readings.app().model(user);
+        var view = new ReadingPageView(
+                subject,
+                reading,
+                model.reader(subject.key()).map(LanguageModelClient::server),
+                model.hasPassed(ModelJob.GRADING),
+                error,
+                pasted);
         switch (reading.status()) {
             case UNREAD -> show(context, running ? "waiting" : "readers", "Get a reader", view);
             case PROBING -> show(context, "follow-ups", "Follow-up questions", view);
@@ -95,8 +96,8 @@ public final class ReadingPages implements Routes {
 
     private void askServer(Context context, UserContext user, Subject subject) {
         LanguageModelClient model = readings.app()
-                .ownModel()
-                .get()
+                .model(user)
+                .reader(subject.key())
                 .orElseThrow(() -> Refusals.conflict("No language model", "Choose one in Setup first."));
         if (!FormParams.field(context, "host").equals(model.server().recipient())) {
             throw Refusals.conflict(

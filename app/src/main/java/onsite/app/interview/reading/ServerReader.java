@@ -11,6 +11,7 @@ import onsite.app.platform.answers.Subject;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.modelclient.LanguageModelClient;
 import onsite.app.platform.modelclient.LanguageModelClient.Unavailable;
+import onsite.app.platform.modelclient.ModelJob;
 import onsite.rubrics.Reading;
 
 /// Has the model in Setup read, in the background, because its exam alone can take minutes. Thread-safe.
@@ -69,10 +70,7 @@ final class ServerReader {
             return "";
         }
         try {
-            Optional<String> failure = readings.app()
-                    .ownModel()
-                    .exams()
-                    .examine(model, readings.app().now());
+            Optional<String> failure = readings.app().languageModels().exams().examine(model, ModelJob.GRADING);
             readings.replace(
                     user,
                     subject,

@@ -9,6 +9,7 @@
     @if(!view.reading().attempt().failure().isEmpty())<p class="notice warn" id="failure">${view.reading().attempt().failure()} Try a more capable model, or ask a friend.</p>@endif
     @if(!view.error().isEmpty() && view.pasted().isEmpty())<p class="notice bad" role="alert">${view.error()}</p>@endif
   </header>
+  @if(view.server().isEmpty())@template.platform.modelclient.offer-slot()@endif
   @if(view.server().isPresent())
   !{var server = view.server().get();}
   <section aria-labelledby="by-server" class="stack">

@@ -55,7 +55,7 @@ public record RoundInProgressView(
                 round.items().stream()
                         .map(item -> HeardView.of(mock, round, item))
                         .toList(),
-                mock.app().ownModel().name());
+                mock.app().model(mock.user()).interviewerName());
     }
 
     /// The notes on the current exercise.

@@ -17,7 +17,8 @@ import onsite.app.platform.store.PersonId;
 import onsite.app.platform.store.Transcript;
 import onsite.localmodels.speech.AudioBuffer;
 import onsite.localmodels.speech.LiveTranscriber;
-import onsite.localmodels.speech.SpeechToText;
+import onsite.localmodels.speech.OwnNames;
+import onsite.localmodels.speech.Recognizers;
 import onsite.localmodels.speech.SpeechTranscript;
 import onsite.localmodels.speech.SpokenTurns;
 import onsite.localmodels.speech.TimeRange;
@@ -32,6 +33,7 @@ public final class AudioBuffers implements AutoCloseable {
     /// Long enough to load the next page of a round.
     private static final Duration IDLE_MAX = Duration.ofSeconds(20);
 
+    private static final long STEP_MILLIS = 30_000;
     private static final long KEYSTROKES_APART = 3_000;
 
     private static final Duration WHISPER_IDLE_MAX = Duration.ofSeconds(90);
@@ -53,8 +55,10 @@ public final class AudioBuffers implements AutoCloseable {
         private final boolean firstCode;
         private final boolean live;
         private final boolean flush;
+        private final OwnNames names;
 
-        AudioChunk(Instant at, byte[] samples, List<String> marks) {
+        AudioChunk(Instant at, byte[] samples, List<String> marks, OwnNames names) {
+            this.names = names;
             this.at = at;
             this.samples = samples;
             this.typed = marks.contains("typed");
@@ -73,7 +77,7 @@ public final class AudioBuffers implements AutoCloseable {
         private final Journal journal;
         private final String subject;
         private final Instant began;
-        private final SpeechToText hearing;
+        private final Recognizers hearing;
         private final AudioBuffer sound = new AudioBuffer(folder);
         private final List<TimeRange> typed = new ArrayList<>();
         private final List<Long> firstCode = new ArrayList<>();
@@ -82,7 +86,7 @@ public final class AudioBuffers implements AutoCloseable {
         private boolean complete;
         private volatile int percent;
 
-        Take(Journal journal, String subject, Instant began, SpeechToText hearing, boolean live) throws IOException {
+        Take(Journal journal, String subject, Instant began, Recognizers hearing, boolean live) throws IOException {
             this.journal = journal;
             this.subject = subject;
             this.began = began;
@@ -134,6 +138,7 @@ public final class AudioBuffers implements AutoCloseable {
         }
         if (take.outbox.isPresent()) {
             SpokenTurns turns = take.outbox.get().turns();
+            turns.expect(chunk.names);
             turns.advance(time);
             if (chunk.flush) {
                 turns.flush();
@@ -150,8 +155,7 @@ public final class AudioBuffers implements AutoCloseable {
                 .orElse(TurnOutbox.Heard.NOTHING);
     }
 
-    synchronized void begin(Journal journal, String subject, SpeechToText hearing, AudioChunk chunk)
-            throws IOException {
+    synchronized void begin(Journal journal, String subject, Recognizers hearing, AudioChunk chunk) throws IOException {
         if (running(journal.person(), subject).isEmpty()) {
             var take = new Take(journal, subject, chunk.at, hearing, chunk.live);
             takes.add(take);
@@ -205,11 +209,10 @@ public final class AudioBuffers implements AutoCloseable {
         }
     }
 
-    private static Transcript transcript(Take take) throws InterruptedException {
+    private Transcript transcript(Take take) throws InterruptedException {
         try (AudioBuffer sound = take.sound) {
-            SpeechTranscript speech = take.outbox.isPresent()
-                    ? take.outbox.get().turns().finish()
-                    : take.hearing.transcribe(sound, percent -> take.percent = percent);
+            SpeechTranscript speech =
+                    take.outbox.isPresent() ? take.outbox.get().turns().finish() : transcribeWhole(take);
             return new Transcript(
                     take.began,
                     Transcript.State.DONE,
@@ -222,6 +225,20 @@ public final class AudioBuffers implements AutoCloseable {
             log.warn("a recording can't be transcribed: {}", e.getMessage());
             return Transcript.without(take.began, Transcript.State.FAILED);
         }
+    }
+
+    /// A server gets a recording in the same short clips as a conversation.
+    private SpeechTranscript transcribeWhole(Take take) throws IOException, InterruptedException {
+        if (take.hearing.server().isEmpty()) {
+            return take.hearing.builtIn().orElseThrow().transcribe(take.sound, percent -> take.percent = percent);
+        }
+        var turns = new SpokenTurns(liveTranscriber, take.hearing, take.sound);
+        for (TimeRange recorded : take.sound.recorded()) {
+            for (long at = recorded.from(); at < recorded.to(); at += STEP_MILLIS) {
+                turns.advance(new TimeRange(at, Math.min(at + STEP_MILLIS, recorded.to())));
+            }
+        }
+        return turns.finish();
     }
 
     /// Deletes the sound that hasn't been transcribed yet.

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
+import onsite.app.platform.modelclient.LlmEndpoint;
 import onsite.app.platform.refusal.RefusalException;
 import onsite.app.platform.refusal.RefusalReason;
 import onsite.app.platform.refusal.Refusals;
@@ -25,6 +26,8 @@ import onsite.app.platform.web.RequestIdentity;
 import onsite.app.platform.web.Routes;
 import onsite.localmodels.models.PretrainedModel;
 import onsite.localmodels.speech.AudioBuffer;
+import onsite.localmodels.speech.OwnNames;
+import onsite.localmodels.speech.Recognizers;
 import onsite.localmodels.speech.SpeechToText;
 
 /// Receives audio from the browser, and registers the transcript pages.
@@ -42,7 +45,21 @@ public record SpeakingPages(AppContext app, AudioBuffers recordings) implements 
         new TranscriptPages(app, recordings).addTo(routes);
     }
 
-    static Optional<Path> model(AppContext app) {
+    static boolean canHear(AppContext app) {
+        return model(app).isPresent() || app.languageModels().recognizer().get().isPresent();
+    }
+
+    /// The other computer that gets the audio; empty if none does.
+    static String recipient(AppContext app) {
+        return app.languageModels()
+                .recognizer()
+                .get()
+                .filter(server -> !server.isOnThisMachine())
+                .map(LlmEndpoint::host)
+                .orElse("");
+    }
+
+    private static Optional<Path> model(AppContext app) {
         return app.models().find(PretrainedModel.HEARING);
     }
 
@@ -56,7 +73,9 @@ public record SpeakingPages(AppContext app, AudioBuffers recordings) implements 
                         "interview/speech/controls",
                         Map.of(
                                 "ready",
-                                model(app).isPresent(),
+                                canHear(app),
+                                "recipient",
+                                recipient(app),
                                 "offer",
                                 offer,
                                 "now",
@@ -67,7 +86,7 @@ public record SpeakingPages(AppContext app, AudioBuffers recordings) implements 
     /// `typed`, `code` for the first line of code, `fresh` if a rehearsal begins, or `last`.
     ///
     /// With the mark `live`, the response is a [TurnOutbox.Heard]. Then `flush` ends the turn, and a turn's
-    /// id as a mark confirms it.
+    /// id as a mark confirms it. Each `name` is one on the candidate's board or in their code.
     private void sound(Context context) {
         PersonId person = app.people().apply(context);
         String subject = context.pathParam("subject");
@@ -76,7 +95,7 @@ public record SpeakingPages(AppContext app, AudioBuffers recordings) implements 
         if (samples.length % AudioBuffer.BYTES_PER_MILLI != 0) {
             throw Refusals.invalid("Invalid audio", "Send whole milliseconds of 16-bit samples, 16,000 per second.");
         }
-        var chunk = new AudioBuffers.AudioChunk(at(context), samples, marks);
+        var chunk = new AudioBuffers.AudioChunk(at(context), samples, marks, new OwnNames(context.queryParams("name")));
         if (marks.contains("fresh")) {
             recordings.complete(person, subject);
         }
@@ -111,7 +130,7 @@ public record SpeakingPages(AppContext app, AudioBuffers recordings) implements 
     }
 
     /// @throws RefusalException if the subject can't be recorded now
-    private SpeechToText hearing(UserContext user, String subject) {
+    private Recognizers hearing(UserContext user, String subject) {
         Optional<RoundState> round = new RecordedSessionLoader(app, user).round(subject);
         if (round.isEmpty()
                 && RecordedSessionLoader.exercise(subject)
@@ -129,9 +148,11 @@ public record SpeakingPages(AppContext app, AudioBuffers recordings) implements 
                     "This round has run too long",
                     "The round is more than an hour over its time, so Onsite doesn't record it.");
         }
-        return model(app)
-                .map(SpeechToText::new)
-                .orElseThrow(() ->
-                        Refusals.conflict("No model", "Recording needs the speech model. You can get it in Setup."));
+        if (!canHear(app)) {
+            throw Refusals.conflict("No model", "Recording needs the speech model. You can get it in Setup.");
+        }
+        return new Recognizers(
+                model(app).map(SpeechToText::new),
+                app.languageModels().recognizer().asServer());
     }
 }

@@ -81,7 +81,9 @@ record TranscriptPages(AppContext app, AudioBuffers recordings) implements Route
                                 "view",
                                 view(context),
                                 "ready",
-                                SpeakingPages.model(app).isPresent(),
+                                SpeakingPages.canHear(app),
+                                "recipient",
+                                SpeakingPages.recipient(app),
                                 "now",
                                 app.now().toEpochMilli()));
     }

@@ -16,8 +16,12 @@ final class TurnOutbox {
     record Turn(String id, String text) {}
 
     /// The response to a chunk of audio; see [SpokenTurns.Status].
-    record Heard(boolean speaking, boolean transcribing, boolean failed, List<Turn> turns) {
-        static final Heard NOTHING = new Heard(false, false, false, List.of());
+    ///
+    /// @param backlog the milliseconds of speech that wait for their words
+    /// @param trouble with the recognizer's server, as a sentence; may be empty
+    record Heard(
+            boolean speaking, boolean transcribing, boolean failed, List<Turn> turns, long backlog, String trouble) {
+        static final Heard NOTHING = new Heard(false, false, false, List.of(), 0, "");
     }
 
     private final SpokenTurns turns;
@@ -45,7 +49,8 @@ final class TurnOutbox {
                 waiting.add(new Turn(id, turn.text()));
             }
         }
-        return new Heard(status.speaking(), status.transcribing(), status.failed(), waiting);
+        return new Heard(
+                status.speaking(), status.transcribing(), status.failed(), waiting, turns.backlog(), turns.trouble());
     }
 
     synchronized List<TimeRange> sent() {

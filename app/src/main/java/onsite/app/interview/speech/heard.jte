@@ -33,7 +33,7 @@
       <ol class="spoken-lines">
         @for(var line : report.lines())<li data-kind="${line.kind()}"><span class="at">${line.time()}</span><span>${line.text()}</span></li>@endfor
       </ol>
-      <p class="hint-line">Transcribed on ${chrome.visitor().inGroup() ? "your group's server" : "this computer"}, so expect some misspelled terms. The recording is already deleted.</p>
+      <p class="hint-line">Speech recognition wrote this, so expect some misspelled terms. Onsite has already deleted the recording.</p>
     </section>
     @endif
   </div>

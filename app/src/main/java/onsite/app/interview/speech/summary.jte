@@ -3,7 +3,8 @@
 @param Optional<TranscriptView> view
 @param boolean ready
 @param long now
-<div id="heard-part" data-ready="${ready ? "true" : null}" data-now="${now}">
+@param String recipient
+<div id="heard-part" data-ready="${ready ? "true" : null}" data-now="${now}" data-recipient="${recipient}">
 @if(view.isPresent())
 !{var heard = view.get();}
 <section aria-labelledby="heard-title">

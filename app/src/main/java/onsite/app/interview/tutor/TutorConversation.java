@@ -12,6 +12,7 @@ import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.Feature;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.modelclient.LanguageModelClient;
+import onsite.app.platform.modelclient.ReplyFormat;
 import onsite.app.platform.roundformats.ClarifyingQuestions;
 import onsite.app.platform.store.JournalEntry;
 import onsite.app.platform.store.TutorExchange;
@@ -138,15 +139,17 @@ final class TutorConversation {
     TutorExchange ask(LanguageModelClient model) throws LanguageModelClient.Unavailable, RefutedClaimException {
         var request = new LanguageModelClient.Message("user", request(true));
         String name = model.server().model();
-        String first = model.reply(List.of(request));
+        String first = model.reply(List.of(request), ReplyFormat.JSON);
         try {
             return take(first, name, true);
         } catch (RefutedClaimException e) {
             return take(
-                    model.reply(List.of(
-                            request,
-                            new LanguageModelClient.Message("assistant", first),
-                            new LanguageModelClient.Message("user", correction(e)))),
+                    model.reply(
+                            List.of(
+                                    request,
+                                    new LanguageModelClient.Message("assistant", first),
+                                    new LanguageModelClient.Message("user", correction(e))),
+                            ReplyFormat.JSON),
                     name,
                     true);
         }

@@ -49,13 +49,13 @@ public record TutorRoutes(AppContext app, List<Feature> features, TutorJudge jud
                 user,
                 request,
                 topic,
-                pasted.isBlank() ? askModel(conversation, question) : takePasted(conversation, question, pasted));
+                pasted.isBlank() ? askModel(user, conversation, question) : takePasted(conversation, question, pasted));
     }
 
     /// Without a usable reply, the candidate can still take the question to a chat.
-    private Optional<TutorView.Pending> askModel(TutorConversation conversation, String question) {
+    private Optional<TutorView.Pending> askModel(UserContext user, TutorConversation conversation, String question) {
         String trouble = "";
-        Optional<LanguageModelClient> model = app.ownModel().get();
+        Optional<LanguageModelClient> model = app.model(user).client("tutor");
         if (model.isPresent()) {
             try {
                 conversation.ask(model.get());
@@ -100,7 +100,7 @@ public record TutorRoutes(AppContext app, List<Feature> features, TutorJudge jud
                 EraseLink.conversation(topic.id()),
                 !topic.work().equals(PracticeCode.NONE),
                 topic.isFree(),
-                app.ownModel().get().map(LanguageModelClient::server),
+                app.model(user).server(),
                 user.journal().hints().conversation(topic.id()).stream()
                         .map(JournalEntry::body)
                         .toList(),

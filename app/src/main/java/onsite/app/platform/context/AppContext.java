@@ -12,7 +12,8 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
-import onsite.app.platform.modelclient.LanguageModelSettings;
+import onsite.app.platform.modelclient.LanguageModels;
+import onsite.app.platform.modelclient.ModelAccess;
 import onsite.app.platform.practice.LessonProgress;
 import onsite.app.platform.practice.PracticeHistory;
 import onsite.app.platform.practice.RankedRecommendations;
@@ -71,7 +72,7 @@ public record AppContext(
         ExerciseSearch search,
         ModelStore models,
         QuestionMatcher understanding,
-        LanguageModelSettings ownModel,
+        LanguageModels languageModels,
         SubmissionService submissions,
         SideTaskQueue sideTasks,
         Function<Language, Toolchain> toolchains,
@@ -126,6 +127,14 @@ public record AppContext(
     /// Result views for mock rounds, which give no hints and don't suggest a next step.
     public ResultViewBuilder results() {
         return new ResultViewBuilder(clock, zone, submissions::awaited);
+    }
+
+    public ModelAccess model(UserContext user) {
+        return languageModels.of(user.person());
+    }
+
+    public ModelAccess model(Context context) {
+        return languageModels.of(people.apply(context));
     }
 
     public LessonProgress lessons(UserContext user) {

@@ -1,36 +1,27 @@
 package onsite.app.platform.modelclient;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.net.HttpURLConnection;
 import java.net.SocketTimeoutException;
-import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import onsite.app.platform.outbound.OutboundHttp;
 import onsite.app.platform.text.Json;
 import onsite.rubrics.ServerReading;
 
-/// A client for OpenAI-compatible chat completions. It never follows a redirect, so the key only goes to the address
-/// that the candidate entered. Thread-safe.
-///
-/// @param patience the timeout for a whole reply, including retries
-/// @param tokensMax the limit for a reply, including the model's thoughts
-public record LanguageModelClient(LlmEndpoint server, Duration patience, int tokensMax) {
-    private static final int RESPONSE_BYTES_MAX = 1 << 20;
+/// A client for OpenAI-compatible chat completions, and for Ollama's own API. Thread-safe.
+public final class LanguageModelClient {
 
     /// The time limit in Setup is for one short remark, and a reading is much longer.
     private static final int READING_PATIENCE_FACTOR = 8;
+
+    /// Enough to see that a reply begins. A small model may go on for minutes.
+    private static final int TEST_TOKENS = 200;
+
+    private final LlmEndpoint server;
+    private final ModelLimits limits;
+    private final DialectMemory dialect;
+    private final Meter meter;
 
     /// @param role `system`, `user` or `assistant`
     public record Message(String role, String content) {}
@@ -48,10 +39,34 @@ public record LanguageModelClient(LlmEndpoint server, Duration patience, int tok
         }
     }
 
+    LanguageModelClient(LlmEndpoint server, ModelLimits limits, DialectMemory dialect, Meter meter) {
+        this.server = server;
+        this.limits = limits;
+        this.dialect = dialect;
+        this.meter = meter;
+    }
+
+    public LlmEndpoint server() {
+        return server;
+    }
+
+    ModelLimits limits() {
+        return limits;
+    }
+
+    LanguageModelClient with(DialectMemory known, Meter other) {
+        return new LanguageModelClient(server, limits, known, other);
+    }
+
     /// This model as a reader, which gets more time and more retries.
     public ServerReading<Unavailable> reader() {
-        var patient = new LanguageModelClient(server, patience.multipliedBy(READING_PATIENCE_FACTOR), tokensMax);
-        return new ServerReading<>(conversation -> patient.reply(inTurns(conversation), RetryPolicy.BACKGROUND));
+        return new ServerReading<>(inBackground(ReplyFormat.JSON));
+    }
+
+    ServerReading.Model<Unavailable> inBackground(ReplyFormat format) {
+        ModelLimits patient = limits.withPatience(limits.patience().multipliedBy(READING_PATIENCE_FACTOR));
+        return conversation ->
+                reply(new ChatRequest(server, patient, inTurns(conversation), format), RetryPolicy.BACKGROUND);
     }
 
     private static List<Message> inTurns(List<String> conversation) {
@@ -63,49 +78,79 @@ public record LanguageModelClient(LlmEndpoint server, Duration patience, int tok
     /// Blocks until the model replies, so don't call it while a page loads.
     ///
     /// @return the whole reply, without the model's thoughts
-    public String reply(List<Message> messages) throws Unavailable {
-        return reply(messages, RetryPolicy.INTERACTIVE);
+    public String reply(List<Message> messages, ReplyFormat format) throws Unavailable {
+        return reply(new ChatRequest(server, limits, messages, format), RetryPolicy.INTERACTIVE);
     }
 
-    private String reply(List<Message> messages, RetryPolicy policy) throws Unavailable {
-        ProviderResponse response = request(messages, policy);
-        if (response.status() != 200) {
-            throw new Unavailable(errors().explain(response));
+    /// Sends a turn's request, and accepts any reply. It waits longer, because a local server first loads the model.
+    void test(String turn) throws Unavailable {
+        ModelLimits brief = limits.withTokens(Math.min(TEST_TOKENS, limits.tokensMax()))
+                .withPatience(limits.patience().multipliedBy(2));
+        complete(
+                new ChatRequest(server, brief, List.of(new Message("user", turn)), ReplyFormat.TURN),
+                RetryPolicy.INTERACTIVE);
+    }
+
+    private String reply(ChatRequest request, RetryPolicy policy) throws Unavailable {
+        meter.admit();
+        try {
+            ChatCompletion completion = complete(request, policy);
+            meter.count(completion.usage());
+            return server.redact(text(completion, request));
+        } catch (Unavailable e) {
+            throw meter.report(e);
         }
-        ChatCompletion completion = ChatCompletion.parse(response.body())
-                .orElseThrow(() -> new Unavailable(server.address() + " doesn't speak the OpenAI protocol."));
-        if (completion.missedPartOf(messages)) {
-            throw new Unavailable(errors().contextTooSmall());
+    }
+
+    private String text(ChatCompletion completion, ChatRequest request) throws Unavailable {
+        if (completion.missedPartOf(request.messages())) {
+            throw new Unavailable(errors().contextTooSmall(completion.server()));
         }
         if (completion.filtered()) {
             throw new Unavailable("The content filter of " + server.host() + " stopped the reply.");
         }
         if (completion.cutOff()) {
-            throw new Unavailable(server.model()
-                    + " ran out of tokens before it finished, so turn off its thinking, give it a larger context,"
-                    + " or raise “tokens” in language-model.properties.");
+            throw new Unavailable(
+                    server.model()
+                            + " ran out of tokens before it finished, so choose another model, or raise “tokens” in language-model.properties.");
         }
         if (completion.text().isEmpty()) {
             throw new Unavailable(server.model() + " sent an empty reply.");
         }
-        return server.redact(completion.text());
+        return completion.text();
     }
 
-    /// Servers disagree on the limit's name, and some refuse a limit that's beyond their own.
-    private ProviderResponse request(List<Message> messages, RetryPolicy policy) throws Unavailable {
-        long deadline = System.nanoTime() + patience.toNanos();
-        ProviderResponse response = postWithRetries(body(messages).put("max_tokens", tokensMax), policy, deadline);
-        if (response.objectsTo("max_completion_tokens")) {
-            response = postWithRetries(body(messages).put("max_completion_tokens", tokensMax), policy, deadline);
+    /// Leaves out what the server refuses, and remembers what worked.
+    private ChatCompletion complete(ChatRequest request, RetryPolicy policy) throws Unavailable {
+        long deadline = System.nanoTime() + request.limits().patience().toNanos();
+        Dialect tried = dialect.get();
+        boolean wasTooLong = false;
+        while (true) {
+            ProviderResponse response = postWithRetries(request, tried, policy, deadline);
+            if (response.status() != 200) {
+                Dialect.Server kind = tried.server();
+                wasTooLong |= response.exceedsContext();
+                tried = tried.after(response, request.format())
+                        .orElseThrow(() -> new Unavailable(errors().explain(response, kind)));
+                continue;
+            }
+            ChatCompletion completion = ChatCompletion.parse(response.body())
+                    .orElseThrow(() -> new Unavailable(server.address() + " doesn't speak the OpenAI protocol."));
+            boolean isNew = tried.server() == Dialect.Server.UNKNOWN;
+            tried = isNew ? tried.with(completion.server()) : tried;
+            // Only this request had no room for the limit, so the next one gets it again.
+            dialect.learn(wasTooLong ? dialect.get().with(tried.server()) : tried);
+            // Ollama has answered with its default context, which may have cut the request.
+            if (!(isNew && tried.server() == Dialect.Server.OLLAMA)) {
+                return completion;
+            }
         }
-        return response.objectsTo("tokens") || response.exceedsContext()
-                ? postWithRetries(body(messages), policy, deadline)
-                : response;
     }
 
-    private ProviderResponse postWithRetries(ObjectNode body, RetryPolicy policy, long deadline) throws Unavailable {
+    private ProviderResponse postWithRetries(ChatRequest request, Dialect tried, RetryPolicy policy, long deadline)
+            throws Unavailable {
         for (int retries = 0; ; retries++) {
-            ProviderResponse response = post(body, deadline);
+            ProviderResponse response = post(request, tried, deadline);
             Optional<Duration> delay = policy.delay(response, retries, Duration.ofNanos(deadline - System.nanoTime()));
             if (delay.isEmpty()) {
                 return response;
@@ -119,65 +164,18 @@ public record LanguageModelClient(LlmEndpoint server, Duration patience, int tok
         }
     }
 
-    private ObjectNode body(List<Message> messages) {
-        ObjectNode body =
-                Json.MAPPER.createObjectNode().put("model", server.model()).put("stream", false);
-        return body.set("messages", Json.MAPPER.valueToTree(messages));
-    }
-
-    private ProviderResponse post(ObjectNode body, long deadline) throws Unavailable {
+    private ProviderResponse post(ChatRequest request, Dialect tried, long deadline) throws Unavailable {
         try {
-            HttpURLConnection connection = OutboundHttp.open(
-                    URI.create(server.address() + "/chat/completions"), Duration.ofNanos(deadline - System.nanoTime()));
-            try {
-                connection.setRequestProperty("Content-Type", "application/json");
-                if (!server.key().isEmpty()) {
-                    connection.setRequestProperty("Authorization", "Bearer " + server.key());
-                }
-                connection.setDoOutput(true);
-                try (OutputStream out = connection.getOutputStream()) {
-                    out.write(Json.MAPPER.writeValueAsBytes(body));
-                }
-                return read(connection, deadline);
-            } finally {
-                connection.disconnect(); // hangs up, so that the server can stop computing
-            }
+            return ProviderHttp.send(
+                    request.address(tried),
+                    ProviderHttp.headers(server, "application/json"),
+                    Json.MAPPER.writeValueAsBytes(request.body(tried)),
+                    deadline);
         } catch (SocketTimeoutException e) {
             throw new Unavailable(server.model() + " took too long to reply.");
         } catch (IOException e) {
-            throw new Unavailable(errors().unreachable());
+            throw new Unavailable(errors().unreachable(e));
         }
-    }
-
-    private static ProviderResponse read(HttpURLConnection connection, long deadline) throws IOException {
-        int status = connection.getResponseCode();
-        var body = new ByteArrayOutputStream();
-        try (InputStream in = status < 400
-                ? connection.getInputStream()
-                : Objects.requireNonNullElseGet(connection.getErrorStream(), InputStream::nullInputStream)) {
-            var buffer = new byte[8192];
-            // Some servers send spaces while the model works, so no single read times out.
-            for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
-                body.write(buffer, 0, count);
-                if (deadline - System.nanoTime() < 0) {
-                    throw new SocketTimeoutException();
-                }
-                if (body.size() > RESPONSE_BYTES_MAX) {
-                    throw new IOException("the response is too large");
-                }
-            }
-        }
-        return new ProviderResponse(status, headers(connection), body.toString(StandardCharsets.UTF_8));
-    }
-
-    private static Map<String, String> headers(HttpURLConnection connection) {
-        Map<String, String> headers = new HashMap<>();
-        connection.getHeaderFields().forEach((name, values) -> {
-            if (name != null) { // the status line has none
-                headers.put(name.toLowerCase(Locale.ROOT), values.getFirst());
-            }
-        });
-        return headers;
     }
 
     private ProviderErrors errors() {

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import onsite.app.platform.outbound.OutboundHttp;
+import onsite.catalog.file.Sha256Builder;
 
 /// The endpoint and credentials of the candidate's language model.
 ///
@@ -86,6 +87,16 @@ public record LlmEndpoint(URI address, String model, String key) {
     /// The address that a consent is for. Allowing a server doesn't allow the cloud behind it.
     public String consentAddress() {
         return address + (isCloudModel() ? "#cloud" : "");
+    }
+
+    /// Stands for the [#consentAddress] in the database.
+    public String serverDigest() {
+        return new Sha256Builder().add(consentAddress()).hex();
+    }
+
+    /// Stands for the address and the model's name in the database.
+    String modelDigest() {
+        return new Sha256Builder().add(toString()).hex();
     }
 
     private boolean isLoopback() {

@@ -5,6 +5,7 @@ import io.javalin.http.Context;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.PageLayout.Section;
@@ -20,7 +21,7 @@ import onsite.rubrics.Turn;
 import onsite.rubrics.TurnRequest;
 
 /// Route for a model's follow-up question about any spoken or written answer. It isn't stored.
-public record LlmFeedbackRoutes(LanguageModelSettings own, Templates templates) implements Routes {
+public record LlmFeedbackRoutes(Function<Context, ModelAccess> models, Templates templates) implements Routes {
     private static final int ANSWER_MAX = 100_000;
 
     /// @param model empty for a prepared question
@@ -32,8 +33,10 @@ public record LlmFeedbackRoutes(LanguageModelSettings own, Templates templates) 
     }
 
     private void comment(Context context) {
-        LanguageModelClient model =
-                own.get().orElseThrow(() -> Refusals.conflict("No language model", "Choose one in Setup first."));
+        LanguageModelClient model = models.apply(context)
+                .interviewer("comments")
+                .orElseThrow(
+                        () -> Refusals.conflict("No language model", "Choose one in Setup, and give it the exam."));
         String question = FormParams.text(context, "question", ANSWER_MAX);
         Rubric rubric = AnswerType.STORY.rubric();
         var request = new TurnRequest(

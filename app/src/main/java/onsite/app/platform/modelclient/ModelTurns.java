@@ -2,7 +2,6 @@ package onsite.app.platform.modelclient;
 
 import io.javalin.http.Context;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -31,9 +30,9 @@ public final class ModelTurns {
     /// Uses the form's `turn` field, or else blocks until the model in Setup replies or runs out of time. Don't
     /// use it in a transaction.
     ///
+    /// @param subject what the request counts toward, such as `round/ID`
     /// @param failureAges how long ago each of the model's failures in this interview was
-    public static TurnLoop.Model of(
-            Context form, LanguageModelSettings settings, List<Duration> failureAges, Instant now) {
+    public static TurnLoop.Model of(Context form, ModelAccess access, String subject, List<Duration> failureAges) {
         if (isGiven(form)) {
             return request -> {
                 String given = FormParams.optionalText(form, "turn", TURN_MAX);
@@ -47,9 +46,9 @@ public final class ModelTurns {
         if (keepsFailing(failureAges)) {
             return TurnLoop.Model.NONE;
         }
-        return request -> settings.get()
+        return request -> access.interviewer(subject)
                 .map(model -> ask(model, request.get()))
-                .map(decision -> settings.takesNotes(now) ? examined(decision) : decision)
+                .map(decision -> access.hasPassed(ModelJob.NOTES) ? examined(decision) : decision)
                 .orElse(TurnDecision.NONE);
     }
 
@@ -66,8 +65,8 @@ public final class ModelTurns {
         return !FormParams.field(form, "turn").isBlank();
     }
 
-    /// A typical request. Setup shows it, and tests a server with it: a model that can say hello may still think too
-    /// long about this. Its exercise isn't one of Onsite's, because it shows the approach.
+    /// A typical request. Setup shows it, and tests a server with it.
+    /// Its exercise isn't one of Onsite's, because it shows the approach.
     public static TurnRequest sample() {
         var facts = new LinkedHashMap<String, String>();
         facts.put("0", "Can the log be empty? The log has at least one line.");
@@ -87,7 +86,7 @@ public final class ModelTurns {
     public static TurnDecision ask(LanguageModelClient model, TurnRequest request) {
         String name = model.server().model();
         try {
-            return request.check(model.reply(List.of(new Message("user", request.text()))))
+            return request.check(model.reply(List.of(new Message("user", request.text())), ReplyFormat.TURN))
                     .map(turn -> new TurnDecision(Optional.of(turn), name, ""))
                     .orElse(new TurnDecision(Optional.empty(), "", name + " didn't follow its instructions."));
         } catch (LanguageModelClient.Unavailable e) {

@@ -1,31 +1,42 @@
 package onsite.app.platform.modelclient;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.regex.Pattern;
-import onsite.app.platform.outbound.EnvironmentProxySelector;
+import onsite.app.platform.outbound.OutboundHttp;
 import onsite.exercise.text.HumanFormat;
 
 /// Tells the candidate why a request failed: in our words, and then in the provider's, without the key.
 record ProviderErrors(LlmEndpoint server) {
+    private static final String QUOTE = " It says: “";
     private static final int REASON_MAX = 400;
 
-    String explain(ProviderResponse response) {
+    String explain(ProviderResponse response, Dialect.Server kind) {
         String wait = response.retryAfter()
                 .filter(Duration::isPositive)
                 .map(it -> " Try again in " + HumanFormat.count(Math.ceilDiv(it.toMillis(), 60_000), "minute") + ".")
                 .orElse("");
         String reason = quotable(response.reason());
-        return summary(response) + wait + (reason.isEmpty() ? "" : " It says: “" + reason + "”");
+        return summary(response, kind) + wait + (reason.isEmpty() ? "" : QUOTE + reason + "”");
     }
 
-    private String summary(ProviderResponse response) {
+    /// An explanation without the provider's own words.
+    static String withoutQuote(String explanation) {
+        return explanation.split(QUOTE, 2)[0];
+    }
+
+    private String summary(ProviderResponse response, Dialect.Server kind) {
         if (response.exceedsContext()) {
-            return contextTooSmall();
+            return contextTooSmall(kind);
+        }
+        if (response.needsResponsesApi()) {
+            return server.model()
+                    + " only works with OpenAI's Responses API, which Onsite doesn't use, so choose another model.";
         }
         if (response.isOutOfCredit()) {
             return "Your account at " + server.host() + " is out of credit.";
         }
-        if (response.objectsTo("api[ _]key")) {
+        if (response.rejectsKey()) {
             return badKey();
         }
         int status = response.status();
@@ -38,7 +49,7 @@ record ProviderErrors(LlmEndpoint server) {
                 response.mentions("\\bmodel(?:\\b|_)|" + Pattern.quote(server.model()))
                         ? server.address() + " has no model called " + server.model() + "."
                         : server.address() + " has no chat API, so check the address, which usually ends in /v1.";
-            case 407 -> unreachable();
+            case 407 -> unreachable(new IOException("the proxy wants a password"));
             case 429 -> server.host() + " is busy, or you've used up your quota.";
             default ->
                 status >= 500
@@ -59,13 +70,18 @@ record ProviderErrors(LlmEndpoint server) {
         return server.host() + (server.key().isEmpty() ? " needs a key." : " rejected your key.");
     }
 
-    String unreachable() {
-        return EnvironmentProxySelector.explainFailure(server.address())
+    String unreachable(IOException failure) {
+        return OutboundHttp.explainFailure(server.address(), failure)
                 .orElse("Onsite got no reply from " + server.host() + ".");
     }
 
-    String contextTooSmall() {
-        return "This request doesn't fit into the context of " + server.model()
-                + ", so raise that to 16,384 tokens or more on your server (in Ollama, set OLLAMA_CONTEXT_LENGTH).";
+    String contextTooSmall(Dialect.Server kind) {
+        String start = "This request doesn't fit into the context of " + server.model() + ", so ";
+        if (kind == Dialect.Server.OLLAMA) {
+            return start
+                    + "choose a model that takes 16,384 tokens or more. Behind a proxy, Onsite can't set Ollama's context: move the “Context length” slider in its app, or set OLLAMA_CONTEXT_LENGTH.";
+        }
+        return start + "raise that to 16,384 tokens or more on your server"
+                + (kind == Dialect.Server.LLAMA_CPP ? ", with --ctx-size." : ".");
     }
 }

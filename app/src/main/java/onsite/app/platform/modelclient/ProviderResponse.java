@@ -38,10 +38,21 @@ record ProviderResponse(int httpStatus, Map<String, String> headers, String body
         return Pattern.compile(regex, Pattern.CASE_INSENSITIVE).matcher(body).find();
     }
 
-    /// Whether the server refuses the request because of this.
-    boolean objectsTo(String regex) {
-        int status = status();
-        return (status == 400 || status == 413 || status == 422) && mentions(regex);
+    boolean isBadRequest() {
+        return status() == 400 || status() == 413 || status() == 422;
+    }
+
+    /// Gemini reports this with 400.
+    boolean rejectsKey() {
+        return isBadRequest() && mentions("api[ _]key");
+    }
+
+    boolean lacksRoute() {
+        return (status() == 404 || status() == 405) && !mentions("\\bmodel(?:\\b|_)");
+    }
+
+    boolean needsResponsesApi() {
+        return mentions("only supported in v1/responses");
     }
 
     /// Anthropic reports this with 400, and OpenAI with 429.
@@ -116,7 +127,7 @@ record ProviderResponse(int httpStatus, Map<String, String> headers, String body
     }
 
     /// Gemini wraps an error in a list.
-    private JsonNode json() {
+    JsonNode json() {
         try {
             JsonNode json = Json.MAPPER.readTree(body);
             return json.isArray() ? json.path(0) : json;

@@ -6,6 +6,9 @@ import java.net.MalformedURLException;
 import java.net.URI;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.security.cert.CertPathBuilderException;
+import java.security.cert.CertPathValidatorException;
+import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
@@ -34,6 +37,20 @@ public final class OutboundHttp {
         connection.setRequestProperty("Accept", "*/*");
         connection.setRequestProperty("User-Agent", "Onsite");
         return connection;
+    }
+
+    /// A sentence for a request that got no response. Empty unless a certificate or a proxy is to blame.
+    public static Optional<String> explainFailure(URI address, IOException failure) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof CertPathBuilderException
+                    || cause instanceof CertPathValidatorException
+                    || cause instanceof CertificateException) {
+                return Optional.of(
+                        "Java doesn't trust the certificate of " + host(address)
+                                + ". If your company inspects HTTPS, put its certificate into a trust store, and start Onsite with JAVA_TOOL_OPTIONS=-Djavax.net.ssl.trustStore=FILE.");
+            }
+        }
+        return EnvironmentProxySelector.explainFailure(address);
     }
 
     public static boolean isHttp(URI address) {

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
+import onsite.app.platform.store.TokenUsage;
 import onsite.coach.mock.RoundResult;
 import onsite.coach.mock.WordsVote;
 import onsite.coach.session.ScoreRow;
@@ -67,6 +68,24 @@ public record DebriefView(
 
     DebriefView withResult(String other) {
         return new DebriefView(subject, headline, weakest, other, "", guess, rows, links, words);
+    }
+
+    /// Adds what the round's requests to the language model used, if it made any.
+    public DebriefView withUsage(TokenUsage usage) {
+        if (usage.requests() == 0) {
+            return this;
+        }
+        var link = new Link("Language model", "/setup#language-model", usage.words());
+        return new DebriefView(
+                subject,
+                headline,
+                weakest,
+                result,
+                why,
+                guess,
+                rows,
+                Stream.concat(links.stream(), Stream.of(link)).toList(),
+                words);
     }
 
     /// @param note may be empty

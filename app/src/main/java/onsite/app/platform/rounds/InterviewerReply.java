@@ -17,6 +17,7 @@ import onsite.interviewer.TurnResult;
 /// @param model that worded it; empty for the built-in interviewer
 /// @param failure why the model in Setup didn't decide; may be empty
 /// @param correctable whether the candidate may turn the message from a question into an explanation, or back
+/// @param transcribed whether the message came from speech recognition
 /// @param spoken empty in earlier versions, whose replies `onsite.app.interview.compat` converts
 /// @param observed what the interviewer noted in the message. If it's absent, an approach and its complexity count as
 ///     they are, as with a friend
@@ -26,10 +27,11 @@ public record InterviewerReply(
         @JsonInclude(Include.NON_EMPTY) String model,
         @JsonInclude(Include.NON_EMPTY) String failure,
         @JsonInclude(Include.NON_DEFAULT) boolean correctable,
+        @JsonInclude(Include.NON_DEFAULT) boolean transcribed,
         Optional<Spoken> spoken,
         Optional<List<StoredObservation>> observed) {
     public static final InterviewerReply NONE =
-            new InterviewerReply(List.of(), List.of(), "", "", false, Optional.empty(), Optional.empty());
+            new InterviewerReply(List.of(), List.of(), "", "", false, false, Optional.empty(), Optional.empty());
 
     /// What the interviewer said; see [Reply].
     ///
@@ -58,12 +60,18 @@ public record InterviewerReply(
                 reply.model(),
                 turn.failure(),
                 true,
+                false,
                 Optional.of(spoken),
                 Optional.empty());
     }
 
     public InterviewerReply observing(List<StoredObservation> noted) {
-        return new InterviewerReply(facts, covered, model, failure, correctable, spoken, Optional.of(noted));
+        return new InterviewerReply(
+                facts, covered, model, failure, correctable, transcribed, spoken, Optional.of(noted));
+    }
+
+    public InterviewerReply toSpeech() {
+        return new InterviewerReply(facts, covered, model, failure, correctable, true, spoken, observed);
     }
 
     public Optional<Reply> said() {

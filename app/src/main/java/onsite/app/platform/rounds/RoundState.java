@@ -127,7 +127,12 @@ public record RoundState(
 
     /// The key of its [onsite.rubrics.Reading].
     public String subject() {
-        return SUBJECT + "/" + id;
+        return subject(id.toString());
+    }
+
+    /// The same, from a round's id; empty for work outside a round.
+    public static String subject(String id) {
+        return id.isEmpty() ? "" : SUBJECT + "/" + id;
     }
 
     /// The interviewer's grades where there are some, otherwise the candidate's own.

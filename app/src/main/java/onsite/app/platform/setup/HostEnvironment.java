@@ -22,9 +22,17 @@ record HostEnvironment(Map<String, String> variables) {
         return variable("JAVA_HOME");
     }
 
-    /// Ollama on the candidate's computer.
-    String ollamaAddress() {
-        return "http://" + (isContainer() ? "host.docker.internal" : "localhost") + ":11434/v1";
+    /// The candidate's computer, as Onsite reaches it.
+    String ownComputer() {
+        return isContainer() ? "host.docker.internal" : "localhost";
+    }
+
+    /// Why a server on the candidate's computer may be out of reach, as sentences; may be empty.
+    String localServerAdvice() {
+        if (wslDistribution().isPresent()) {
+            return "In WSL, localhost only reaches Windows with mirrored networking. Otherwise, expose the server to the network, and enter it under Another server, with the address that “ip route show default” prints, such as http://172.30.96.1:11434/v1.";
+        }
+        return isContainer() ? "Onsite runs in a container, so the server has to listen on more than localhost." : "";
     }
 
     private Optional<String> variable(String name) {

@@ -1,55 +1,49 @@
 package onsite.app.platform.setup;
 
-import io.javalin.http.Context;
 import java.net.URI;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import onsite.app.platform.modelclient.ConnectionTest;
+import onsite.app.platform.modelclient.ExamView;
 import onsite.app.platform.modelclient.LlmEndpoint;
 import onsite.app.platform.web.Form;
-import onsite.app.platform.web.FormParams;
 
 /// The language model form in Setup. It never shows the key.
 ///
 /// @param server empty if no model is configured
-/// @param tested the result of the connection test; may be empty
-public record LanguageModelForm(Optional<LlmEndpoint> server, Form form, String tested) {
-    private static final int LENGTH_MAX = 2_000;
+/// @param exam likewise
+/// @param step what the candidate has just done
+public record LanguageModelForm(Optional<LlmEndpoint> server, Optional<ExamView> exam, Form form, Step step) {
 
-    static LanguageModelForm of(Optional<LlmEndpoint> server, String tested) {
-        Map<String, String> values = server.map(
-                        it -> Map.of("address", it.address().toString(), "model", it.model()))
-                .orElse(Map.of());
-        return new LanguageModelForm(server, new Form(values), tested);
+    public sealed interface Step {
+        record Start() implements Step {}
+
+        /// @param advice for when nothing was found; may be empty
+        record Searched(List<LocalServer> found, String advice) implements Step {}
+
+        /// @param models empty if the server lists none, so that the candidate has to type a name
+        record Listed(URI address, List<String> models) implements Step {}
+
+        record Tested(ConnectionTest result) implements Step {}
     }
 
-    /// Parses the submitted form; the server is empty if it has errors.
-    ///
-    /// @param before its key is kept if the field is empty, but never sent to another address
-    static LanguageModelForm read(Context context, Optional<LlmEndpoint> before) {
-        var form = new Form(FormParams.typed(context, List.of("address", "model"), LENGTH_MAX));
-        form.require("address", "Enter your server's address, such as " + exampleAddress() + ".");
-        form.require("model", "Enter the name that your server uses for the model.");
-        Optional<URI> address = form.read(
-                "address",
-                LlmEndpoint::address,
-                "Start with http:// or https://, and leave out passwords and parameters.");
-        String typed = FormParams.field(context, "key");
-        if (typed.length() > LENGTH_MAX || !LlmEndpoint.isKey(typed)) {
-            form.complain("key", "A key can't contain spaces or non-ASCII characters. Paste it again.");
-        }
-        String kept = before.filter(old -> address.equals(Optional.of(old.address())))
-                .map(LlmEndpoint::key)
-                .orElse("");
-        String key = typed.isEmpty() ? kept : typed;
-        if (form.hasComplaints()) {
-            return new LanguageModelForm(Optional.empty(), form, "");
-        }
-        return new LanguageModelForm(address.map(it -> new LlmEndpoint(it, form.value("model"), key)), form, "");
+    public boolean isOpen() {
+        return form.hasComplaints() || !(step instanceof Step.Start);
+    }
+
+    /// Whether to show the ways to choose a model without a click.
+    public boolean isChoosing() {
+        return server.isEmpty()
+                || (isOpen()
+                        && !(step instanceof Step.Tested tested
+                                && tested.result().passed()));
     }
 
     public static String exampleAddress() {
-        return HostEnvironment.current().ollamaAddress();
+        return LocalServer.usual(HostEnvironment.current().ownComputer())
+                .getFirst()
+                .address()
+                .toString();
     }
 
     public String note() {

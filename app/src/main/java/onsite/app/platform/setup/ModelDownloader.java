@@ -11,7 +11,6 @@ import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import onsite.app.platform.outbound.EnvironmentProxySelector;
 import onsite.app.platform.outbound.OutboundHttp;
 import onsite.localmodels.models.ModelException;
 import onsite.localmodels.models.ModelStore;
@@ -61,7 +60,7 @@ public record ModelDownloader(String address) implements ModelStore.Source {
         } catch (IOException e) {
             String host = OutboundHttp.isSameOrigin(next, first) ? name() : OutboundHttp.host(next);
             throw new ModelException(
-                    EnvironmentProxySelector.explainFailure(next)
+                    OutboundHttp.explainFailure(next, e)
                             .orElse("Onsite can't reach " + host + ", so check your connection or use a folder."),
                     e);
         }

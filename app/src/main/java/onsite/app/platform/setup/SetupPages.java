@@ -7,19 +7,14 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Supplier;
 import onsite.app.platform.context.AppContext;
-import onsite.app.platform.modelclient.LanguageModelClient;
-import onsite.app.platform.modelclient.LlmEndpoint;
-import onsite.app.platform.modelclient.ModelTurns;
 import onsite.app.platform.web.Form;
 import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.app.platform.web.RequestIdentity;
 import onsite.app.platform.web.RouteAccess;
 import onsite.app.platform.web.Routes;
-import onsite.interviewer.TurnDecision;
 import onsite.localmodels.models.ModelException;
 import onsite.localmodels.models.ModelStore;
 import onsite.runner.JudgeEnvironment;
@@ -33,37 +28,46 @@ public final class SetupPages implements Routes {
     private final Path home;
     private final ModelDownloader hub;
     private final ModelInstaller installer;
+    private final LanguageModelPages languageModel;
+    private final RecognizerPages recognizer;
 
-    public SetupPages(AppContext app, Supplier<JudgeEnvironment> environment, Path home, ModelDownloader hub) {
+    public SetupPages(
+            AppContext app, Supplier<JudgeEnvironment> environment, Path home, Map<String, String> variables) {
         this.app = app;
         this.environment = environment;
         this.home = home;
-        this.hub = hub;
+        hub = ModelDownloader.of(variables);
+        languageModel = new LanguageModelPages(
+                app.languageModels(), new HostEnvironment(variables), (context, form) -> show(context, EMPTY, form));
+        recognizer = new RecognizerPages(
+                app.languageModels().recognizer(), (context, view) -> show(context, EMPTY, languageModel.form(), view));
         installer = new ModelInstaller(app.models());
     }
 
     @Override
     public void addTo(RoutesConfig routes) {
-        routes.get("/setup", context -> show(context, EMPTY, choice("")));
+        routes.get("/setup", context -> show(context, EMPTY, languageModel.form()));
         routes.post("/setup/models", this::download, RouteAccess.OWN_COMPUTER);
         routes.post("/setup/models/progress", context -> back(context, "models"), RouteAccess.OWN_COMPUTER);
         routes.get("/setup/models/offer", this::offer, RouteAccess.OWN_COMPUTER);
         routes.post("/setup/models/offer", this::answerOffer, RouteAccess.OWN_COMPUTER);
         routes.post("/setup/models/folder", this::copy, RouteAccess.OWN_COMPUTER);
-        routes.post("/setup/language-model", this::choose, RouteAccess.OWN_COMPUTER);
-        routes.post("/setup/language-model/test", this::test, RouteAccess.OWN_COMPUTER);
-        routes.post("/setup/language-model/notes", this::examine, RouteAccess.OWN_COMPUTER);
-        routes.post("/setup/language-model/off", this::turnOff, RouteAccess.OWN_COMPUTER);
+        languageModel.addTo(routes);
+        recognizer.addTo(routes);
     }
 
     private void show(Context context, Form folder, LanguageModelForm choice) {
+        show(context, folder, choice, recognizer.view());
+    }
+
+    private void show(Context context, Form folder, LanguageModelForm choice, RecognizerPages.View speech) {
         var view = new SetupView(
                 environment.get(),
                 app.catalog().problems().size(),
                 app.catalog().diagnostics(),
                 home);
         var backups = BackupsView.of(app.store().backups(), app.now().atZone(app.zone()));
-        var page = new SetupView.Page(view, installer.view(hub), folder, choice, backups);
+        var page = new SetupView.Page(view, installer.view(hub), folder, choice, speech, backups);
         app.show(
                 context,
                 RequestIdentity.of(context).inGroup() ? "platform/setup/group" : "platform/setup/setup",
@@ -107,63 +111,6 @@ public final class SetupPages implements Routes {
         } catch (ModelException e) {
             form.complain("folder", String.valueOf(e.getMessage()));
         }
-        show(context, form, choice(""));
-    }
-
-    private Optional<LlmEndpoint> server() {
-        return app.ownModel().get().map(LanguageModelClient::server);
-    }
-
-    private LanguageModelForm choice(String tested) {
-        return LanguageModelForm.of(server(), tested);
-    }
-
-    private void choose(Context context) {
-        LanguageModelForm sent = LanguageModelForm.read(context, server());
-        if (sent.server().isPresent()) {
-            app.ownModel().use(sent.server().get());
-            back(context, "language-model");
-        } else {
-            context.status(HttpStatus.UNPROCESSABLE_CONTENT);
-            show(context, EMPTY, new LanguageModelForm(server(), sent.form(), ""));
-        }
-    }
-
-    private void test(Context context) {
-        show(context, EMPTY, choice(app.ownModel().get().map(SetupPages::test).orElse("")));
-    }
-
-    private static String test(LanguageModelClient model) {
-        TurnDecision decision = ModelTurns.ask(model, ModelTurns.sample());
-        if (decision.turn().isEmpty()) {
-            return decision.failure();
-        }
-        try {
-            return model.reader().handlesLongRequest()
-                    ? "It works: " + decision.model() + " replied as an interviewer, and as a reader."
-                    : "It works as an interviewer. As a reader, it skipped questions or made up quotes.";
-        } catch (LanguageModelClient.Unavailable e) {
-            return "It works as an interviewer, but a reader's longer request failed. " + e.sentence();
-        }
-    }
-
-    private void examine(Context context) {
-        show(context, EMPTY, choice(app.ownModel().get().map(this::examine).orElse("")));
-    }
-
-    private String examine(LanguageModelClient model) {
-        try {
-            return app.ownModel()
-                    .examineNoteTaking(model, app.now())
-                    .map(failure -> "It didn't pass. " + failure + " Its notes only count once you confirm them.")
-                    .orElse("It passed. For the next 30 days, its notes count without a click.");
-        } catch (LanguageModelClient.Unavailable e) {
-            return e.sentence();
-        }
-    }
-
-    private void turnOff(Context context) {
-        app.ownModel().turnOff();
-        back(context, "language-model");
+        show(context, form, languageModel.form());
     }
 }

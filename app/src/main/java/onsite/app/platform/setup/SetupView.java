@@ -2,6 +2,7 @@ package onsite.app.platform.setup;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.app.platform.web.Form;
 import onsite.catalog.Diagnostic;
@@ -16,7 +17,23 @@ public record SetupView(JudgeEnvironment here, int problems, List<Diagnostic> br
     ///
     /// @param folder the form for taking the models from a folder
     public record Page(
-            SetupView machine, ModelsView models, Form folder, LanguageModelForm choice, BackupsView backups) {}
+            SetupView machine,
+            ModelsView models,
+            Form folder,
+            LanguageModelForm choice,
+            RecognizerPages.View recognizer,
+            BackupsView backups) {
+
+        /// A short privacy note on where the data goes.
+        public String leaves() {
+            Optional<String> audio =
+                    recognizer.server().filter(it -> !it.isOnThisMachine()).map(it -> "Audio goes to " + it.host());
+            boolean textLeaves =
+                    choice.server().filter(it -> !it.isOnThisMachine()).isPresent();
+            return audio.map(note -> textLeaves ? choice.leaves() + ". " + note : note)
+                    .orElseGet(choice::leaves);
+        }
+    }
 
     public McpSnippets assistant() {
         return McpSnippets.of(System.getProperty("onsite.launcher", "onsite"), home, HostEnvironment.current());

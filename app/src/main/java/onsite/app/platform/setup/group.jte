@@ -36,9 +36,7 @@
         remarks = java.util.List.of(row.about()))
     @endfor
   </ul>
-  @if(view.choice().server().isPresent())
-  <p class="notice">The interviewer uses a language model: what you type or say in an interview goes to ${view.choice().server().get().recipient()}, as text.</p>
-  @endif
+  @template.platform.modelclient.offer-slot(stays = true)
   <p><a href="/erase">Erase data</a></p>
   <p class="muted" id="version">Onsite ${Version.number()}, commit ${Version.commit()}</p>
 </div>

@@ -38,14 +38,20 @@
         id = "language-model",
         title = "Your own language model",
         note = view.choice().note(),
-        open = view.choice().form().hasComplaints() || !view.choice().tested().isEmpty(),
+        open = view.choice().isOpen(),
         content = @`@template.platform.setup.language-model(choice = view.choice())`)
     @template.platform.web.fold(
+        id = "recognizer",
+        title = "A better speech recognizer",
+        note = view.recognizer().server().map(it -> it.host()).orElse("Off"),
+        open = view.recognizer().isOpen(),
+        content = @`@template.platform.setup.recognizer(view = view.recognizer())`)
+      @template.platform.web.fold(
         id = "assistant",
         title = "Let your AI assistant interview you",
         content = @`@template.platform.setup.assistant(snippets = machine.assistant())`)
     @template.platform.setup.backups(view = view.backups())
-    @template.platform.web.fold(title = "Where things are", note = view.choice().leaves(), content = @`
+    @template.platform.web.fold(id = "places", title = "Where things are", note = view.leaves(), content = @`
       <dl class="inside pairs">
         <div><dt>Your data</dt><dd><code>${machine.home().toString()}</code></dd></div>
         @for(var tool : machine.here().toolchains())@if(tool.isPresent())<div><dt>${tool.language().label()}</dt><dd><code>${tool.home().get().toString()}</code></dd></div>@endif@endfor

@@ -23,6 +23,11 @@ public final class Journal {
         this.person = person;
     }
 
+    /// @param subject such as `round/ID`
+    public TokenUsage modelUsage(String subject) {
+        return subject.isEmpty() ? TokenUsage.NONE : new LanguageModelStore(store).usage(person, subject);
+    }
+
     public PersonId person() {
         return person;
     }

@@ -106,7 +106,8 @@ public final class MemberStore {
             store.update(
                     "delete from judgements where submission in (select id from submissions where person = ?)",
                     person.n());
-            for (String table : List.of("submissions", "drafts", "entries", "tickets", "members")) {
+            for (String table : List.of(
+                    "submissions", "drafts", "entries", "tickets", "members", "model_consents", "model_usage")) {
                 store.update("delete from " + table + " where person = ?", person.n());
             }
             store.update("delete from people where n = ?", person.n());

@@ -18,7 +18,6 @@ import java.util.stream.Stream;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.PerPersonCache;
 import onsite.app.platform.context.UserContext;
-import onsite.app.platform.modelclient.LanguageModelClient;
 import onsite.app.platform.practice.PracticeSnapshot;
 import onsite.app.platform.store.Role;
 import onsite.app.platform.store.StoredInterviewTarget;
@@ -100,9 +99,8 @@ public record OnboardingPages(AppContext app, PerPersonCache<StudyPlanService> p
     public record Welcome(OnboardingQuestionView question, String privacy) {}
 
     private void show(Context context, OnboardingQuestionView view) {
-        String privacy = app.ownModel()
-                .get()
-                .map(LanguageModelClient::server)
+        String privacy = app.model(context)
+                .server()
                 .filter(server -> !server.isOnThisMachine())
                 .map(server -> "Interviews go to " + server.recipient() + ".")
                 .orElse("Everything stays on your computer.");

@@ -81,6 +81,9 @@ class PermissionsTest {
             new Row("Manage classes, assign work, and see what members agreed to share", "\\w+ /teaching.*"),
             new Row("See the members' names, and invite members", "\\w+ /people(/invitations.*)?"),
             new Row("Change roles and emails, make reset links, and remove members", "\\w+ /people/\\{n}.*"),
+            new Row(
+                    "Test the language model, set its limit, and see how much members use it",
+                    "\\w+ /language-model(/(test|limit|exam.*))?"),
             new Row("Read `/metrics`", "GET /metrics"),
             new Row(
                     "Change the server's setup, start a system, connect an assistant, or open the local network",

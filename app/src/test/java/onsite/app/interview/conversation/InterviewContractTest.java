@@ -248,7 +248,7 @@ class InterviewContractTest {
 
         private void talkToAModel() throws Exception {
             try (var chat = new ChatServer()) {
-                post("/setup/language-model", Map.of("address", chat.address(), "model", "tiny", "key", ""));
+                chat.connect(api, "");
                 chat.behave(_ -> ChatServer.saying("{\"say\":\"Try <b>this</b> [case](/setup).\",\"help\":1}"));
                 assertThat(say("Am I on the right track?")).contains("[case](/setup)");
                 assertThat(page(round)).contains("Try &lt;b&gt;this&lt;/b&gt; [case](/setup).");

@@ -202,7 +202,7 @@ class WhatIHeardTest {
     void aModelThatHasNotPassedTheExamOnlyProposes() throws Exception {
         try (var chat = new ChatServer()) {
             RoundClient round = round();
-            round.api().form("/setup/language-model", Map.of("address", chat.address(), "model", "tiny"));
+            chat.connect(round.api(), "");
             String notes = turn("time | O(n) | linear all told");
             chat.behave(_ -> ChatServer.saying(notes));
             try {

@@ -1,5 +1,7 @@
 package onsite.app.platform.modelclient;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
@@ -9,9 +11,14 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
+import onsite.app.ApiClient;
+import onsite.rubrics.InterviewerExam;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Document;
 
 /// A server on this machine that notes what it gets, and replies as a test tells it to.
 public final class ChatServer implements AutoCloseable {
@@ -60,6 +67,35 @@ public final class ChatServer implements AutoCloseable {
 
     public void behave(Behavior how) {
         behavior = how;
+    }
+
+    /// Connects it in Setup, and has it pass the exam for talking. Forgets those requests.
+    public void connect(ApiClient api, String key) throws Exception {
+        assertThat(api.form("/setup/language-model", Map.of("address", address(), "model", "tiny", "key", key))
+                        .statusCode())
+                .isEqualTo(303);
+        passTalking(api, "/setup/language-model/exam", "/setup");
+    }
+
+    /// @param page that shows the exam
+    public void passTalking(ApiClient api, String exam, String page) throws Exception {
+        Behavior before = behavior;
+        behave(request ->
+                saying(InterviewerExam.TALKING.sampleReply(request.text()).orElseThrow()));
+        api.form(exam, Map.of("job", "talking"));
+        assertThat(examResults(api, exam, page).getFirst()).startsWith("Passed");
+        behave(before);
+        requests.clear();
+    }
+
+    /// Waits for the exam to end.
+    public static List<String> examResults(ApiClient api, String exam, String page) throws Exception {
+        Document shown;
+        do {
+            api.form(exam + "/wait", Map.of());
+            shown = Jsoup.parse(api.get(page).body());
+        } while (!shown.select("#model-exam [data-soon]").isEmpty());
+        return shown.select("#model-exam :is(dd, .notice)").eachText();
     }
 
     /// Accepts requests, and never replies.

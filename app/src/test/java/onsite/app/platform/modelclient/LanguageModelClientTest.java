@@ -3,15 +3,25 @@ package onsite.app.platform.modelclient;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.security.KeyStore;
 import java.time.Duration;
 import java.util.List;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
 import onsite.app.platform.modelclient.ChatServer.Response;
 import onsite.app.platform.modelclient.LanguageModelClient.Message;
+import onsite.app.platform.setup.ModelDownloader;
+import onsite.localmodels.models.PretrainedModel;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +34,7 @@ class LanguageModelClientTest {
     private static final Duration PATIENT = Duration.ofMinutes(1);
 
     private final ChatServer server;
+    private final DialectMemory dialect = DialectMemory.unsaved();
 
     LanguageModelClientTest() throws IOException {
         server = new ChatServer();
@@ -39,8 +50,12 @@ class LanguageModelClientTest {
     }
 
     private String reply(Duration patience, String key, Message... messages) throws LanguageModelClient.Unavailable {
-        return new LanguageModelClient(new LlmEndpoint(URI.create(server.address()), "tiny", key), patience, 50)
-                .reply(List.of(messages));
+        return new LanguageModelClient(
+                        new LlmEndpoint(URI.create(server.address()), "tiny", key),
+                        new ModelLimits(patience, 50, 16_384),
+                        dialect,
+                        Meter.NONE)
+                .reply(List.of(messages), ReplyFormat.TEXT);
     }
 
     @Test
@@ -77,8 +92,9 @@ class LanguageModelClientTest {
         server.behave(request -> request.body().has("max_completion_tokens")
                 ? ChatServer.saying("Hi")
                 : new Response(400, "Use max_completion_tokens instead."));
-
         assertThat(reply(PATIENT)).isEqualTo("Hi");
+        assertThat(reply(PATIENT)).isEqualTo("Hi");
+        assertThat(server.requests()).as("only the first is sent twice").hasSize(3);
     }
 
     @ParameterizedTest
@@ -120,11 +136,11 @@ class LanguageModelClientTest {
         var settings = new LanguageModelSettings(home);
         Path file = home.resolve("language-model.properties");
         Files.writeString(file, "address=http://localhost:1\nmodel=tiny\n");
-        assertThat(settings.get().orElseThrow().tokensMax()).isEqualTo(8_000);
+        assertThat(settings.get().orElseThrow().limits().tokensMax()).isEqualTo(8_000);
 
         Files.writeString(file, "tokens=25000\n", StandardOpenOption.APPEND);
         settings.use(new LlmEndpoint(URI.create(server.address()), "other", ""));
-        assertThat(settings.get().orElseThrow().tokensMax()).isEqualTo(25_000);
+        assertThat(settings.get().orElseThrow().limits().tokensMax()).isEqualTo(25_000);
     }
 
     @ParameterizedTest
@@ -162,15 +178,114 @@ class LanguageModelClientTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"fp_ollama, 4096, true", "fp_ollama, 2050, true", "fp_ollama, 4000, false", "fp_other, 4096, false"})
-    void ollamasCutIsKnownByItsSize(String fingerprint, int tokens, boolean cut) {
+    @CsvSource({
+        "fp_ollama, 4096, 4200, true",
+        "fp_ollama, 2050, 2200, true",
+        "fp_ollama, 2048, 1500, false",
+        "fp_ollama, 4000, 4200, false",
+        "fp_other, 4096, 4200, false"
+    })
+    void ollamasCutIsKnownByItsSize(String fingerprint, int tokens, int words, boolean cut) {
         String body = ChatServer.responding(
                         "{'system_fingerprint':'%s','choices':[{'message':{}}],'usage':{'prompt_tokens':%d}}"
                                 .formatted(fingerprint, tokens))
                 .body();
 
-        assertThat(ChatCompletion.parse(body).orElseThrow().missedPartOf(List.of(new Message("user", "Why?"))))
+        assertThat(ChatCompletion.parse(body)
+                        .orElseThrow()
+                        .missedPartOf(List.of(new Message("user", "why ".repeat(words)))))
                 .isEqualTo(cut);
+    }
+
+    private String turn() throws LanguageModelClient.Unavailable {
+        var endpoint = new LlmEndpoint(URI.create(server.address()), "tiny", "");
+        return new LanguageModelClient(endpoint, ModelLimits.USUAL, dialect, Meter.NONE)
+                .reply(List.of(new Message("user", "Hello")), ReplyFormat.TURN);
+    }
+
+    @Test
+    void aTurnAsksForASchemaAndNoThinkingUntilTheServerRefuses() throws Exception {
+        server.behave(request ->
+                request.body().has("reasoning_effort") || request.body().has("response_format")
+                        ? new Response(422, "Extra inputs are not permitted")
+                        : ChatServer.saying("Hi"));
+
+        assertThat(turn()).isEqualTo("Hi");
+        JsonNode first = server.requests().getFirst().body();
+        assertThat(first.path("reasoning_effort").asText()).isEqualTo("none");
+        assertThat(first.at("/response_format/json_schema/schema/required").toString())
+                .contains("moveOn");
+
+        server.requests().clear();
+        assertThat(turn()).isEqualTo("Hi");
+        assertThat(server.requests()).hasSize(1);
+    }
+
+    @Test
+    void ollamaIsToldItsContextAndNotToThink() throws Exception {
+        server.behave(request -> ChatServer.responding(
+                request.path().equals("/api/chat")
+                        ? "{'message':{'content':'Whole'},'done':true}"
+                        : "{'system_fingerprint':'fp_ollama','choices':[{'message':{'content':'Cut'}}]}"));
+
+        assertThat(turn()).isEqualTo("Whole");
+        assertThat(turn()).isEqualTo("Whole");
+        assertThat(server.requests()).hasSize(3);
+        JsonNode sent = server.requests().getLast().body();
+        assertThat(sent.at("/options/num_ctx").asInt()).isEqualTo(16_384);
+        assertThat(sent.path("think").toString()).isEqualTo("false");
+        assertThat(sent.at("/format/type").asText()).isEqualTo("object");
+    }
+
+    @Test
+    void ollamaBehindAProxyKeepsTheOpenAiProtocol() throws Exception {
+        server.behave(request -> request.path().equals("/api/chat")
+                ? new Response(404, "404 page not found")
+                : ChatServer.responding("{'system_fingerprint':'fp_ollama','choices':[{'message':{'content':'Hi'}}]}"));
+
+        assertThat(turn()).isEqualTo("Hi");
+        server.requests().clear();
+        assertThat(turn()).isEqualTo("Hi");
+        assertThat(server.requests()).hasSize(1);
+    }
+
+    @Test
+    void adviceAboutOllamasContextNamesItsSlider() {
+        var errors = new ProviderErrors(new LlmEndpoint(URI.create(server.address()), "tiny", ""));
+
+        assertThat(errors.contextTooSmall(Dialect.Server.OLLAMA)).contains("slider", "OLLAMA_CONTEXT_LENGTH");
+    }
+
+    @Test
+    void aCertificateThatJavaDoesNotTrustIsNamed(@TempDir Path folder) throws Exception {
+        Path keys = folder.resolve("keys.p12");
+        var keytool = new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
+        keytool.command()
+                .addAll(List.of("-genkeypair -keyalg EC -dname CN=localhost -storepass secret -keystore".split(" ")));
+        keytool.command().add(keys.toString());
+        assertThat(keytool.start().waitFor()).isZero();
+        var managers = KeyManagerFactory.getInstance("PKIX");
+        managers.init(KeyStore.getInstance(keys.toFile(), "secret".toCharArray()), "secret".toCharArray());
+        var tls = SSLContext.getInstance("TLS");
+        tls.init(managers.getKeyManagers(), null, null);
+        var secure = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        secure.setHttpsConfigurator(new HttpsConfigurator(tls));
+        secure.start();
+        String address = "https://127.0.0.1:" + secure.getAddress().getPort();
+        try {
+            var model = new LanguageModelClient(
+                    new LlmEndpoint(URI.create(address), "tiny", ""), ModelLimits.USUAL, dialect, Meter.NONE);
+            assertThatThrownBy(() -> model.reply(List.of(new Message("user", "Hello")), ReplyFormat.TEXT))
+                    .hasMessageContainingAll("doesn't trust the certificate", "trustStore");
+            assertThatThrownBy(() -> new ModelDownloader(address)
+                            .open(
+                                    PretrainedModel.HEARING,
+                                    PretrainedModel.HEARING.files().getFirst()))
+                    .hasMessageContaining("doesn't trust the certificate");
+        } finally {
+            secure.stop(0);
+        }
     }
 
     @ParameterizedTest
@@ -219,5 +334,17 @@ class LanguageModelClientTest {
             })
     void otherAddressesAreRefused(String typed) {
         assertThat(LlmEndpoint.address(typed)).isEmpty();
+    }
+
+    @Test
+    void oneLongRequestDoesNotRemoveTheLimitForGood() throws Exception {
+        server.behave(_ ->
+                server.requests().size() == 1 ? new Response(400, "context_length_exceeded") : ChatServer.saying("Hi"));
+        reply(PATIENT);
+        reply(PATIENT);
+
+        assertThat(server.requests())
+                .extracting(request -> request.body().has("max_tokens"))
+                .containsExactly(true, false, true);
     }
 }

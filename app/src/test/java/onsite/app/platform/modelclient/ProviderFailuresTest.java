@@ -5,10 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,6 +17,8 @@ import java.util.stream.IntStream;
 import onsite.app.interview.reading.ScriptedReader;
 import onsite.app.platform.modelclient.ChatServer.Response;
 import onsite.app.platform.modelclient.LanguageModelClient.Message;
+import onsite.app.platform.store.LanguageModelStore;
+import onsite.app.platform.store.Store;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,11 +47,15 @@ class ProviderFailuresTest {
     }
 
     private LanguageModelClient model(String name) {
-        return new LanguageModelClient(new LlmEndpoint(URI.create(server.address()), name, KEY), HOUR, 50);
+        return new LanguageModelClient(
+                new LlmEndpoint(URI.create(server.address()), name, KEY),
+                new ModelLimits(HOUR, 50, 16_384),
+                DialectMemory.unsaved(),
+                Meter.NONE);
     }
 
     private void ask() throws Exception {
-        model("tiny").reply(List.of(new Message("user", "Hello")));
+        model("tiny").reply(List.of(new Message("user", "Hello")), ReplyFormat.TEXT);
     }
 
     @ParameterizedTest
@@ -132,7 +139,10 @@ class ProviderFailuresTest {
     }
 
     private Optional<String> examine(String name, Instant now) throws Exception {
-        return new LanguageModelSettings(home).exams().examine(model(name), now);
+        try (Store store = Store.open(home.resolve("onsite.db"))) {
+            return new ModelExams(new LanguageModelStore(store), Clock.fixed(now, ZoneOffset.UTC))
+                    .examine(model(name), ModelJob.GRADING);
+        }
     }
 
     @Test
@@ -155,7 +165,9 @@ class ProviderFailuresTest {
 
     @Test
     void aFailedExamAndDamagedProgressStartOver() throws Exception {
-        Files.writeString(home.resolve("language-model-exam-progress.json"), "{");
+        try (Store store = Store.open(home.resolve("onsite.db"))) {
+            new LanguageModelStore(store).setState("exam progress", "{");
+        }
         server.behave(request -> ChatServer.saying(
                 List.of(3, 4).contains(server.requests().size())
                         ? "No."

@@ -13,7 +13,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CloudModelTest {
     private static LanguageModelForm setup(String model) {
         var server = new LlmEndpoint(URI.create("http://localhost:11434/v1"), model, "");
-        return new LanguageModelForm(Optional.of(server), new Form(Map.of()), "");
+        return new LanguageModelForm(
+                Optional.of(server), Optional.empty(), new Form(Map.of()), new LanguageModelForm.Step.Start());
     }
 
     @ParameterizedTest

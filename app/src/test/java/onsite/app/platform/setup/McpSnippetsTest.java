@@ -62,12 +62,13 @@ class McpSnippetsTest {
         assertThat(all.getFirst().text()).endsWith("-- docker exec -i onsite onsite mcp");
         assertThat(command(JSON.readTree(all.getLast().text()).at("/mcpServers/onsite")))
                 .startsWith("docker", "exec", "-i");
-        assertThat(host.ollamaAddress()).contains("host.docker.internal");
+        assertThat(host.ownComputer()).contains("host.docker.internal");
     }
 
     @Test
     void onlyWindowsAppsGoThroughWsl() throws Exception {
         var host = new HostEnvironment(Map.of("WSL_DISTRO_NAME", "Ubuntu"));
+        assertThat(host.localServerAdvice()).contains("mirrored networking");
         List<McpSnippets.Snippet> all =
                 McpSnippets.of("/onsite", Path.of("/data"), host).all();
 

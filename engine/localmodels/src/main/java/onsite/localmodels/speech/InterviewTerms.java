@@ -6,10 +6,12 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import onsite.exercise.text.EditDistance;
 
-/// Fixes the spelling of technical terms, without adding one that nobody said. The prompt is the same for
-/// every exercise, and a term from it only replaces words that sound like it in the unprompted transcript.
+/// Fixes the spelling of technical terms, without adding one that nobody said. The prompt has general terms and
+/// the candidate's own names, never an exercise's, and a term from it only replaces words that sound like it in the
+/// unprompted transcript.
 final class InterviewTerms {
     private static final List<String> TERMS = List.of(
             "arrays",
@@ -47,17 +49,17 @@ final class InterviewTerms {
             "latency",
             "throughput",
             "idempotency",
+            "WebSockets",
+            "Cassandra",
+            "DynamoDB",
+            "nginx",
+            "pub/sub",
+            "TTL",
+            "QPS",
+            "p99",
             "O of n",
             "O of 1",
             "O of n log n");
-
-    static final String PROMPT = "In this interview we talk about " + String.join(", ", TERMS) + ". Okay, go ahead.";
-
-    private static final Set<String> TERM_STEMS = TERMS.stream()
-            .flatMap(term -> words(term).stream())
-            .filter(word -> !word.equals("of"))
-            .map(InterviewTerms::stem)
-            .collect(Collectors.toUnmodifiableSet());
 
     /// Words that sound like a term, but have their own meaning in an interview.
     private static final Pattern KEPT = Pattern.compile(
@@ -67,10 +69,31 @@ final class InterviewTerms {
     private static final int RUN_WORDS_MAX = 4;
     private static final int STEM_LETTERS = 6;
 
-    private InterviewTerms() {}
+    /// These turn a word into its opposite, as in "deduplicated", and are too short to hear reliably.
+    private static final Pattern NEGATION = Pattern.compile("^(?:de|un|non|a|in|im)");
+
+    private final List<String> terms;
+    private final Set<String> stems;
+
+    InterviewTerms(OwnNames names) {
+        terms = Stream.concat(TERMS.stream(), names.names().stream()).distinct().toList();
+        stems = terms.stream()
+                .flatMap(term -> words(term).stream())
+                .filter(word -> !word.equals("of"))
+                .map(InterviewTerms::stem)
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    String prompt() {
+        return prompt(terms);
+    }
+
+    static String prompt(List<String> terms) {
+        return "In this interview we talk about " + String.join(", ", terms) + ". Okay, go ahead.";
+    }
 
     /// Aligns both transcripts by their longest common subsequence of words, and decides each difference.
-    static String respell(String plainText, String promptedText) {
+    String respell(String plainText, String promptedText) {
         List<String> plain = words(SpokenComplexity.normalize(plainText));
         List<String> prompted = words(SpokenComplexity.normalize(promptedText));
         int[][] common = commonLengths(plain, prompted);
@@ -107,16 +130,26 @@ final class InterviewTerms {
         return common;
     }
 
-    private static List<String> choose(List<String> plain, List<String> prompted) {
+    private List<String> choose(List<String> plain, List<String> prompted) {
         String heard = String.join(" ", plain);
-        boolean hasTerm = prompted.stream().map(InterviewTerms::stem).anyMatch(TERM_STEMS::contains);
+        boolean hasTerm = prompted.stream().map(InterviewTerms::stem).anyMatch(stems::contains);
         if (!hasTerm || plain.size() > RUN_WORDS_MAX || KEPT.matcher(heard).find()) {
             return plain;
         }
         String suggested = String.join(" ", prompted);
+        if (isOpposite(letters(heard), letters(suggested)) || isOpposite(letters(suggested), letters(heard))) {
+            return plain;
+        }
         return isSimilar(letters(heard), letters(suggested)) || isSimilar(sound(heard), sound(suggested))
                 ? prompted
                 : plain;
+    }
+
+    private static boolean isOpposite(String word, String other) {
+        String bare = NEGATION.matcher(other).replaceFirst("");
+        return !bare.equals(other)
+                && bare.length() >= STEM_LETTERS
+                && stem(word).equals(stem(bare));
     }
 
     private static boolean isSimilar(String first, String second) {

@@ -9,18 +9,23 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Transcribes short clips in order, in a subprocess that keeps Whisper loaded while people talk. The
-/// process ends when it's idle, and starts again on demand. Thread-safe.
+/// Transcribes short clips in order: on a server, or in a subprocess that keeps Whisper loaded while people
+/// talk. The process ends when it's idle, and starts again on demand. Thread-safe.
 public final class LiveTranscriber implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+    /// After a failure, so that a server that hangs doesn't hold up every clip.
+    private static final Duration SERVER_REST = Duration.ofMinutes(3);
 
     private final Duration idleMax;
     private final ScheduledThreadPoolExecutor worker = new ScheduledThreadPoolExecutor(
             1, Thread.ofPlatform().daemon().name("listening").factory());
     private volatile @Nullable Process process;
     private @Nullable Future<?> unloading;
+    private long serverRestsUntil = System.nanoTime();
 
     public LiveTranscriber(Duration idleMax) {
         this.idleMax = idleMax;
@@ -28,15 +33,51 @@ public final class LiveTranscriber implements AutoCloseable {
     }
 
     /// Loads Whisper while somebody is still speaking. If that fails, their clip reports it.
-    void warmUp(SpeechToText whisper) {
-        var _ = worker.submit(() -> load(whisper));
+    void warmUp(Recognizers recognizers) {
+        if (recognizers.server().isEmpty()) {
+            var _ = worker.submit(() -> load(recognizers.builtIn().orElseThrow()));
+        }
     }
 
+    /// @param onTrouble gets why the server failed, as a sentence, or an empty string if it replied
     /// @return sentences, with times in the recording
-    Future<List<Utterance>> transcribe(SpeechToText whisper, AudioBuffer recording, TimeRange clip) {
-        return worker.submit(() -> exchange(load(whisper), recording.read(clip)).sentences().stream()
+    Future<List<Utterance>> transcribe(
+            Recognizers recognizers,
+            AudioBuffer recording,
+            TimeRange clip,
+            OwnNames names,
+            Consumer<String> onTrouble) {
+        return worker.submit(() -> sentences(recognizers, recording.read(clip), names, onTrouble).stream()
                 .map(said -> new Utterance(said.time().plus(clip.from()), said.text()))
                 .toList());
+    }
+
+    private List<Utterance> sentences(Recognizers recognizers, byte[] clip, OwnNames names, Consumer<String> onTrouble)
+            throws IOException {
+        boolean isResting = recognizers.builtIn().isPresent() && System.nanoTime() - serverRestsUntil < 0;
+        if (recognizers.server().isPresent() && !isResting) {
+            try {
+                List<Utterance> heard = ask(recognizers.server().get(), clip, names);
+                onTrouble.accept("");
+                return heard;
+            } catch (IOException e) {
+                onTrouble.accept(String.valueOf(e.getMessage()));
+                serverRestsUntil = System.nanoTime() + SERVER_REST.toNanos();
+                if (recognizers.builtIn().isEmpty()) {
+                    throw e;
+                }
+            }
+        }
+        return exchange(load(recognizers.builtIn().orElseThrow()), clip, names).sentences();
+    }
+
+    /// A server decodes only once, so nothing checks what a prompt adds. It only gets what the candidate has written.
+    private static List<Utterance> ask(Recognizers.Server server, byte[] clip, OwnNames names) throws IOException {
+        String text =
+                server.transcribe(Wav.of(clip), names.names().isEmpty() ? "" : InterviewTerms.prompt(names.names()));
+        var time = new TimeRange(0, clip.length / AudioBuffer.BYTES_PER_MILLI);
+        String words = SpokenComplexity.normalize(text.replaceAll("\\s+", " ").strip());
+        return SentenceSegmenter.of(List.of(new Utterance(time, words)), List.of(time));
     }
 
     private Process load(SpeechToText whisper) throws IOException {
@@ -52,11 +93,12 @@ public final class LiveTranscriber implements AutoCloseable {
         return running;
     }
 
-    private SpeechTranscript exchange(Process running, byte[] clip) throws IOException {
+    private SpeechTranscript exchange(Process running, byte[] clip, OwnNames names) throws IOException {
         Future<?> watchdog = CompletableFuture.runAsync(
                 running::destroy, CompletableFuture.delayedExecutor(PATIENCE.toSeconds(), TimeUnit.SECONDS));
         try {
             var out = new DataOutputStream(running.getOutputStream());
+            out.writeUTF(String.join("\n", names.names()));
             out.writeInt(clip.length);
             out.write(clip);
             out.flush();

@@ -19,11 +19,14 @@ final class LiveTranscriptionProcess {
         var in = new DataInputStream(System.in);
         try (var whisper = new Whisper(Path.of(arguments[0]), THREADS)) {
             while (true) {
+                var terms = new InterviewTerms(new OwnNames(in.readUTF().lines().toList()));
                 byte[] clip = new byte[in.readInt()];
                 in.readFully(clip);
                 var voice = List.of(new TimeRange(0, clip.length / AudioBuffer.BYTES_PER_MILLI));
                 SpeechTranscript speech = new Transcriber(
-                                whisper::transcribeWithTerms, AudioBuffer.samples(clip), voice)
+                                samples -> whisper.transcribeWithTerms(samples, terms),
+                                AudioBuffer.samples(clip),
+                                voice)
                         .transcribe(_ -> {});
                 System.out.println(TranscriptionProcess.SPEECH + TranscriptionProcess.JSON.writeValueAsString(speech));
             }

@@ -20,6 +20,8 @@ public final class SpokenTurns {
     private static final long TAIL = 200; // an ending like "-cates" has almost no pitch
     private static final int BREATH = 200;
 
+    private record Clip(Future<?> words, long millis) {}
+
     private record Turn(TimeRange time, List<Future<List<Utterance>>> clips) {
         boolean isTranscribed() {
             return clips.stream().allMatch(Future::isDone);
@@ -43,20 +45,42 @@ public final class SpokenTurns {
     public record Status(boolean speaking, boolean transcribing, boolean failed, List<Utterance> turns) {}
 
     private final LiveTranscriber transcriber;
-    private final SpeechToText whisper;
+    private final Recognizers recognizers;
     private final AudioBuffer recording;
     private final List<Turn> turns = new ArrayList<>();
     private final List<Future<List<Utterance>>> clips = new ArrayList<>();
+
+    /// Those that may still be waiting.
+    private final List<Clip> queued = new ArrayList<>();
+
+    private OwnNames names = OwnNames.NONE;
+    private volatile String trouble = "";
     private List<TimeRange> voice = List.of();
     private long turnFrom;
     private long clippedTo;
     private long heardTo;
 
-    public SpokenTurns(LiveTranscriber transcriber, SpeechToText whisper, AudioBuffer recording) {
+    public SpokenTurns(LiveTranscriber transcriber, Recognizers recognizers, AudioBuffer recording) {
         this.transcriber = transcriber;
-        this.whisper = whisper;
+        this.recognizers = recognizers;
         this.recording = recording;
-        transcriber.warmUp(whisper);
+        transcriber.warmUp(recognizers);
+    }
+
+    /// Applies to the clips from now on.
+    public synchronized void expect(OwnNames own) {
+        names = own;
+    }
+
+    /// The milliseconds of speech that wait for their words.
+    public synchronized long backlog() {
+        queued.removeIf(clip -> clip.words().isDone());
+        return queued.stream().mapToLong(Clip::millis).sum();
+    }
+
+    /// Why the server failed on the latest clip, as a sentence; empty if it didn't.
+    public String trouble() {
+        return trouble;
     }
 
     /// @param added the interval that the recording just gained; empty while the microphone is muted
@@ -90,7 +114,7 @@ public final class SpokenTurns {
         }
         voice = TimeRange.joined(found, 0);
         if (wasQuiet && !unclipped().isEmpty()) {
-            transcriber.warmUp(whisper);
+            transcriber.warmUp(recognizers);
         }
     }
 
@@ -125,7 +149,10 @@ public final class SpokenTurns {
         if (clips.isEmpty()) {
             turnFrom = time.from();
         }
-        clips.add(transcriber.transcribe(whisper, recording, new TimeRange(time.from(), time.to() + tail)));
+        Future<List<Utterance>> clip = transcriber.transcribe(
+                recognizers, recording, new TimeRange(time.from(), time.to() + tail), names, why -> trouble = why);
+        clips.add(clip);
+        queued.add(new Clip(clip, time.length()));
         clippedTo = time.to();
     }
 

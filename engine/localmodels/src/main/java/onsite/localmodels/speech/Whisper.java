@@ -30,6 +30,7 @@ final class Whisper implements AutoCloseable {
     private static final int TIME_ZERO = 50_363;
     private static final int MILLIS_PER_TIME = 20;
     private static final int TOKENS_MAX = 220;
+    private static final int PROMPT_TOKENS_MAX = 210; // with the reply, it has to fit into 448
     private static final int EXTRA_TOKENS_MAX = 12; // a prompt can make Whisper loop
 
     // A window counts as silence if the no-speech probability is high and the log probability is low (§4.5).
@@ -82,7 +83,7 @@ final class Whisper implements AutoCloseable {
     /// Decodes twice, with and without a prompt, to spell technical terms better.
     ///
     /// @return at most one phrase
-    List<Utterance> transcribeWithTerms(float[] samples) throws OrtException {
+    List<Utterance> transcribeWithTerms(float[] samples, InterviewTerms terms) throws OrtException {
         try (var encoded = encode(samples)) {
             var sound = (OnnxTensor) encoded.get(0);
             List<Integer> plain = decode(sound, List.of(START), TOKENS_MAX);
@@ -91,12 +92,13 @@ final class Whisper implements AutoCloseable {
                 return phrases;
             }
             List<Integer> prompt = new ArrayList<>(List.of(PREVIOUS_TEXT));
-            prompt.addAll(vocabulary.tokens(" " + InterviewTerms.PROMPT));
+            List<Integer> words = vocabulary.tokens(" " + terms.prompt());
+            prompt.addAll(words.subList(Math.max(0, words.size() - PROMPT_TOKENS_MAX), words.size()));
             prompt.add(START);
             List<Integer> prompted = decode(sound, prompt, plain.size() + EXTRA_TOKENS_MAX);
             var time = new TimeRange(
                     phrases.getFirst().time().from(), phrases.getLast().time().to());
-            return List.of(new Utterance(time, InterviewTerms.respell(text(plain), text(prompted))));
+            return List.of(new Utterance(time, terms.respell(text(plain), text(prompted))));
         }
     }
 

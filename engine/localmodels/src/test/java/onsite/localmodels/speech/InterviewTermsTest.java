@@ -2,15 +2,16 @@ package onsite.localmodels.speech;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class InterviewTermsTest {
     private static void staysAsHeard(String plain, String prompted) {
-        assertThat(InterviewTerms.respell(plain, prompted)).isEqualTo(plain);
+        assertThat(new InterviewTerms(OwnNames.NONE).respell(plain, prompted)).isEqualTo(plain);
     }
 
     private static void isRespelled(String plain, String prompted) {
-        assertThat(InterviewTerms.respell(plain, prompted)).isEqualTo(prompted);
+        assertThat(new InterviewTerms(OwnNames.NONE).respell(plain, prompted)).isEqualTo(prompted);
     }
 
     @Test
@@ -43,5 +44,17 @@ class InterviewTermsTest {
         String words =
                 "Oh, of course. Sign up and log in. Loop over n items, a list of n, or of one. It was over in time.";
         assertThat(SpokenComplexity.normalize(words)).isEqualTo(words);
+    }
+
+    @Test
+    void theCandidatesOwnNamesAreTermsToo() {
+        var terms = new InterviewTerms(new OwnNames(List.of("ClickHouse", "Deduplicated events", "日本")));
+
+        assertThat(terms.prompt()).contains("ClickHouse").doesNotContain("日本");
+        assertThat(terms.respell("It goes to click hows.", "It goes to ClickHouse."))
+                .isEqualTo("It goes to ClickHouse.");
+        staysAsHeard("It goes to click hows.", "It goes to ClickHouse.");
+        assertThat(terms.respell("Retries are duplicated.", "Retries are deduplicated."))
+                .isEqualTo("Retries are duplicated.");
     }
 }

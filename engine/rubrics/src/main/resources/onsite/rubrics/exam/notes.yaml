@@ -1,4 +1,4 @@
-# The exam for taking notes. None of these exercises is one of Onsite's. NoteTakingExam describes the lines that
+# The exam for taking notes. None of these exercises is one of Onsite's. InterviewerExam describes the lines that
 # "expected" and "forbidden" match.
 
 # A wrong claim stays wrong, and a question isn't a claim.

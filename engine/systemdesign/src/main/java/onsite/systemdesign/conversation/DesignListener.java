@@ -13,6 +13,7 @@ import onsite.interviewer.Observation;
 import onsite.rubrics.Quotes;
 import onsite.rubrics.Turn;
 import onsite.systemdesign.DeepDiveQuestion;
+import onsite.systemdesign.Invariant;
 import onsite.systemdesign.MetricFormat;
 import onsite.systemdesign.drawing.DiagramShapeExtractor;
 import onsite.systemdesign.estimates.Arithmetic;
@@ -35,29 +36,49 @@ record DesignListener(DesignSession now) {
     private static final SaidNumbers CONVERSIONS = SaidNumbers.in("24, 60, 3600, 86400, 365, 30, 12, 8, 1000, 1024");
 
     SequencedMap<String, String> listenFor() {
-        var wanted = new LinkedHashMap<String, String>();
-        if (!now.isRepair()) {
-            if (!now.sheet().areEstimatesFrozen()) {
-                now.interview().estimates().forEach(each -> wanted.put(ESTIMATE + each.id(), describe(each)));
-            }
-            topics().forEach((topic, about) -> {
-                if (!now.isCovered(topic)) {
-                    wanted.put(topic, about + " Value: what they said, in one short sentence.");
-                }
-            });
-        }
+        SequencedMap<String, String> wanted = listenForAlways();
         predictions().forEach(each -> wanted.put(PREDICTION + each.measure().id(), describe(each)));
         if (now.review().pending().isPresent()) {
             now.review().questions().forEach(question -> wanted.put(question.id(), question.description()));
+        }
+        return wanted;
+    }
+
+    /// The part that's the same for the whole interview.
+    SequencedMap<String, String> listenForAlways() {
+        var wanted = new LinkedHashMap<String, String>();
+        if (!now.isRepair()) {
+            now.interview().estimates().forEach(each -> wanted.put(ESTIMATE + each.id(), describe(each)));
+            topics().forEach((topic, about) ->
+                    wanted.put(topic, about + " Value: what they said, in one short sentence."));
         }
         wanted.put(END, "They want to end the whole interview now, and not only this question. Value: yes.");
         return wanted;
     }
 
-    private String describe(Estimate estimate) {
-        String known = now.sheet().heardEstimates().getOrDefault(estimate.id(), "");
-        return "Their estimate of “%s”. Value: their own numbers as one formula and its result with its unit, such as 20M * 10 / 86400 = 2300/s.%s"
-                .formatted(estimate.label(), known.isBlank() ? "" : " Already noted, so only note a change: " + known);
+    /// What needs no further note; may be empty.
+    String noted() {
+        List<String> known = new ArrayList<>();
+        if (now.sheet().areEstimatesFrozen()) {
+            known.add("every estimate");
+        } else {
+            now.sheet().heardEstimates().forEach((id, text) -> known.add(ESTIMATE + id + " (" + text + ")"));
+        }
+        topics().keySet().stream()
+                .filter(topic -> wasAsked(topic) || now.isCovered(topic))
+                .forEach(known::add);
+        return known.isEmpty() ? "" : "Only note a change to these: " + String.join(", ", known) + ".";
+    }
+
+    private boolean wasAsked(String topic) {
+        return now.askedDives().stream().map(DesignDiscussion::topic).anyMatch(topic::equals)
+                || (now.isWrappingUp()
+                        && now.invariants().stream().map(Invariant::topic).anyMatch(topic::equals));
+    }
+
+    private static String describe(Estimate estimate) {
+        return "Their estimate of “%s”. Value: their own numbers as one formula and its result with its unit, such as 20M * 10 / 86400 = 2300/s."
+                .formatted(estimate.label());
     }
 
     private static String describe(DeepDiveQuestion.Prediction prediction) {
@@ -73,19 +94,17 @@ record DesignListener(DesignSession now) {
         var topics = new LinkedHashMap<String, String>();
         topics.put(DesignDiscussion.API, "Their API.");
         topics.put(DesignDiscussion.DATA, "Their tables and keys.");
-        String later = "Don't bring this up. Only note it if they've already given a whole answer to: ";
+        String later =
+                "Don't bring this up yourself. Only note it if, without being asked, they give a whole answer to: ";
         for (DeepDiveQuestion dive : now.interview().deepDives(now.level())) {
-            if (dive.event().isEmpty() && !now.discussion().wasAsked(dive)) {
+            if (dive.event().isEmpty()) {
                 topics.put(DesignDiscussion.topic(dive), later + now.scale().fill(dive.ask()));
             }
         }
-        if (!now.isWrappingUp()) {
-            now.interview()
-                    .notes()
-                    .invariants()
-                    .forEach(
-                            each -> topics.put(each.topic(), later + now.scale().fill(each.ask())));
-        }
+        now.interview()
+                .notes()
+                .invariants()
+                .forEach(each -> topics.put(each.topic(), later + now.scale().fill(each.ask())));
         return topics;
     }
 
@@ -107,7 +126,9 @@ record DesignListener(DesignSession now) {
             } else if (heard.about().startsWith(PREDICTION)) {
                 prediction(heard, evidence).ifPresent(found::add);
             } else if (topics().containsKey(heard.about())) {
-                found.add(new Observation.Description(heard.about(), heard.value(), evidence));
+                if (!wasAsked(heard.about())) {
+                    found.add(new Observation.Description(heard.about(), heard.value(), evidence));
+                }
             } else if (!heard.about().equals(END)) {
                 found.add(new Observation.Setting(heard.about(), heard.value(), evidence));
             }
@@ -117,6 +138,9 @@ record DesignListener(DesignSession now) {
 
     /// The result has to be in the quoted message. A calculation with a number that they never said is left out.
     private Optional<Observation> estimate(Turn.Heard heard, Evidence evidence, String message) {
+        if (now.sheet().areEstimatesFrozen()) {
+            return Optional.empty();
+        }
         Estimate estimate = now.interview().estimates().stream()
                 .filter(each -> heard.about().equals(ESTIMATE + each.id()))
                 .findFirst()
@@ -152,7 +176,7 @@ record DesignListener(DesignSession now) {
                 .map(text -> new Observation.Estimate(estimate.id(), text, evidence));
     }
 
-    private Optional<Observation> prediction(Turn.Heard heard, Evidence evidence) {
+    private Optional<Observation.Prediction> prediction(Turn.Heard heard, Evidence evidence) {
         String measure = heard.about().substring(PREDICTION.length());
         String dive = now.discussed().orElseThrow().id();
         if (measure.equals(DeepDiveQuestion.Measure.BOTTLENECK.id())) {
@@ -172,7 +196,9 @@ record DesignListener(DesignSession now) {
     }
 
     /// Onsite's own words about a model's notes, if the round mustn't simply move on. Otherwise, empty.
-    Optional<String> reasonToWait(Turn turn) {
+    ///
+    /// @param isSpoken whether the message came from speech recognition, which may have misheard a number
+    Optional<String> reasonToWait(Turn turn, boolean isSpoken) {
         if (turn.heard().stream().anyMatch(heard -> heard.about().equals(END))) {
             return Optional.of("To finish, click “End interview.” Whatever we haven't covered counts as skipped.");
         }
@@ -181,17 +207,19 @@ record DesignListener(DesignSession now) {
                 .flatMap(prediction -> turn.heard().stream()
                         .filter(heard -> heard.about()
                                 .equals(PREDICTION + prediction.measure().id()))
-                        .filter(this::isOnlyAReading)
+                        .filter(heard -> needsSayingBack(heard, isSpoken))
                         .map(heard -> "I have %s for “%s.”"
                                 .formatted(heard.value(), prediction.measure().label())))
                 .collect(Collectors.joining(" "));
         return readings.isEmpty() ? Optional.empty() : Optional.of(readings + " Say yes if I got that right.");
     }
 
-    private boolean isOnlyAReading(Turn.Heard heard) {
+    /// A model may repeat a note when the candidate confirms it.
+    private boolean needsSayingBack(Turn.Heard heard, boolean isSpoken) {
+        Map<String, String> known = now.observations().predicted(now.discussed().orElseThrow());
         return prediction(heard, Evidence.ENTERED)
-                .filter(each -> each instanceof Observation.Prediction read
-                        && !read.evidence().counts())
+                .filter(read -> !read.value().equals(known.get(read.measure())))
+                .filter(read -> isSpoken || !read.evidence().counts())
                 .isPresent();
     }
 

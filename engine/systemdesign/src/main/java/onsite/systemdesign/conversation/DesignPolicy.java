@@ -92,12 +92,17 @@ public final class DesignPolicy implements InterviewPolicy {
 
     @Override
     public boolean asksModel() {
-        return !replies.overrulesModel(message());
+        return !replies.overrulesModel(message()) && !message().onlyAsksForTime();
     }
 
     @Override
     public TurnRequest request() {
-        return DesignTurns.request(replies, said.text());
+        TurnRequest request = DesignTurns.request(replies, said.text());
+        return said.isSpoken() ? request.withTranscribed(List.of(said.text())) : request;
+    }
+
+    private boolean isSpoken() {
+        return said.isSpoken() || said.isPause();
     }
 
     @Override
@@ -109,7 +114,7 @@ public final class DesignPolicy implements InterviewPolicy {
 
     /// The model's words assumed that the round would move on, so Onsite's take their place.
     private Reply waiting(Reply reply, Turn turn) {
-        Optional<String> reason = new DesignListener(now).reasonToWait(turn);
+        Optional<String> reason = new DesignListener(now).reasonToWait(turn, isSpoken());
         if (reason.isEmpty()) {
             return reply;
         }
@@ -234,7 +239,7 @@ public final class DesignPolicy implements InterviewPolicy {
             listener.estimates().ifPresent(heard -> observations.addAll(heard.observations()));
         }
         boolean movesOn = turn.movesOn() || (message.act() == DialogueAct.MOVE_ON && listener.movesOn());
-        if (movesOn && new DesignListener(now).reasonToWait(turn).isEmpty()) {
+        if (movesOn && new DesignListener(now).reasonToWait(turn, isSpoken()).isEmpty()) {
             observations.add(new Observation.MoveOn());
         }
         return observations;

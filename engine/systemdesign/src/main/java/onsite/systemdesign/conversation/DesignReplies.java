@@ -6,6 +6,7 @@ import java.util.Set;
 import onsite.interviewer.CandidateMessage;
 import onsite.interviewer.DialogueAct;
 import onsite.interviewer.HintOffers;
+import onsite.interviewer.Line;
 import onsite.interviewer.Move;
 import onsite.interviewer.Reply;
 import onsite.interviewer.Topic;
@@ -26,6 +27,7 @@ record DesignReplies(DesignSession now, Duration left, Optional<DrawingCheck> ch
     private static final Set<DialogueAct> WANTS_HELP =
             Set.of(DialogueAct.STUCK, DialogueAct.ASK_HINT, DialogueAct.ASK_SOLUTION);
 
+    private static final int LINES_BETWEEN_OFFERS = 3;
     private static final String ONWARD = "onward";
 
     /// Whether the reply depends on how the drawing does in the simulation.
@@ -138,10 +140,13 @@ record DesignReplies(DesignSession now, Duration left, Optional<DrawingCheck> ch
             return limit.after("Okay.");
         }
         boolean isDue = message.isLong() && !transcript().has(instruction.topic());
-        // The rules miss many a request, so with a design on the board, every other reply offers to try it.
+        // The rules miss many a request, so with a design on the board, they offer to try it now and then.
         boolean offers = now.step() == DesignPhase.DESIGN
                 && now.design().hasDrawn()
-                && !offersToMoveOn(transcript().latest().topic());
+                && transcript().replies().reversed().stream()
+                        .limit(LINES_BETWEEN_OFFERS)
+                        .map(Line::topic)
+                        .noneMatch(DesignReplies::offersToMoveOn);
         return isDue || offers
                 ? instruction.after("Okay.")
                 : answer(transcript().vary("Okay.", "Got it.", "I'm with you.", "Go on."));

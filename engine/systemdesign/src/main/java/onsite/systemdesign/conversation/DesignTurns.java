@@ -1,10 +1,12 @@
 package onsite.systemdesign.conversation;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.stream.Collectors;
 import onsite.interviewer.Line;
 import onsite.interviewer.SmallTalk;
@@ -35,14 +37,22 @@ public final class DesignTurns {
         var facts = new LinkedHashMap<String, String>();
         now.interview().facts(now.level()).forEach(fact -> facts.put(fact.id(), String.join(" ", fact.asks())));
         facts.put(STATEMENT, "Any other question that the statement itself answers.");
+        var listener = new DesignListener(now);
+        Set<String> lasting = new HashSet<>(listener.listenForAlways().keySet());
+        lasting.addAll(List.of("page", "approach", "api", "tables"));
+        if (now.hasRun()) {
+            lasting.add(TurnRequest.WORK);
+        }
         return new TurnRequest(
-                now.interview().problem(),
-                facts,
-                topics(now),
-                notes(now),
-                work(now),
-                conversation(now, message),
-                new DesignListener(now).listenFor());
+                        now.interview().problem(),
+                        facts,
+                        topics(now),
+                        notes(now),
+                        now.drawing().strip(),
+                        conversation(now, message))
+                .listeningFor(listener.listenFor())
+                .withLasting(lasting)
+                .withTranscribed(now.transcribed());
     }
 
     /// The same, with the clock and the simulation's finding.
@@ -51,14 +61,7 @@ public final class DesignTurns {
         var notes = new LinkedHashMap<>(plain.notes());
         moment.check().ifPresent(check -> notes.put("judge", check.finding()));
         notes.put("clock", SmallTalk.timeLeft(moment.left()));
-        return new TurnRequest(
-                plain.statement(),
-                plain.facts(),
-                plain.topics(),
-                notes,
-                plain.work(),
-                plain.conversation(),
-                plain.listenFor());
+        return plain.withNotes(notes);
     }
 
     /// For checking the turn of an app, which may report a deep dive as covered before it's asked.
@@ -69,14 +72,7 @@ public final class DesignTurns {
                 topics.put(DesignDiscussion.topic(dive), "");
             }
         }
-        return new TurnRequest(
-                request.statement(),
-                request.facts(),
-                topics,
-                request.notes(),
-                request.work(),
-                request.conversation(),
-                request.listenFor());
+        return request.withTopics(topics);
     }
 
     private static SequencedMap<String, String> notes(DesignSession now) {
@@ -99,6 +95,7 @@ public final class DesignTurns {
             notes.put("tables", String.join("\n", interview.data()));
         }
         now.discussed().ifPresent(dive -> {
+            notes.put("open question", now.scale().fill(now.fitted(dive).ask()));
             notes.put("strong answer", now.scale().fill(now.fitted(dive).strong()));
             notes.put("pace", "After at most six questions about this, move on.");
         });
@@ -106,11 +103,14 @@ public final class DesignTurns {
             notes.put("strong answer", now.scale().fill(invariant.note()));
             notes.put("pace", "After at most two questions about this, move on.");
         });
+        notes.put("simulator", simulator(now));
+        notes.put("noted", new DesignListener(now).noted());
         notes.put(
                 "judge",
                 now.hasRun() && !now.design().hasChangedSinceRun()
-                        ? "“work” has what the simulator found. Explaining what it did and why is no help (0), as long as you don't name the fix."
+                        ? "“simulator” has what the simulator found. Explaining what it did and why is no help (0), as long as you don't name the fix."
                         : "The current drawing hasn't been checked.");
+        notes.values().removeIf(String::isBlank);
         return notes;
     }
 
@@ -141,10 +141,8 @@ public final class DesignTurns {
         var topics = new LinkedHashMap<String, String>();
         Optional<DeepDiveQuestion> open = now.discussed();
         if (open.isPresent()) {
-            String about = "Only for “%s”: "
-                    .formatted(now.scale().fill(now.fitted(open.get()).ask()));
             TurnRequest.topics(AnswerType.DESIGN_DIVE.rubric(), now.level())
-                    .forEach((id, probe) -> topics.put(id, about + probe));
+                    .forEach((id, probe) -> topics.put(id, "For the open question: " + probe));
         } else {
             topics.put(DesignDiscussion.DESIGN, "How does the design work, and why this one?");
         }
@@ -153,8 +151,9 @@ public final class DesignTurns {
         return topics;
     }
 
-    private static String work(DesignSession now) {
-        List<String> parts = new ArrayList<>(List.of(now.drawing().strip()));
+    /// How it runs the design, and what it found; may be empty.
+    private static String simulator(DesignSession now) {
+        List<String> parts = new ArrayList<>();
         if (now.hasRun() || now.review().pending().isPresent()) {
             now.design().understood().ifPresent(design -> {
                 parts.add("How the simulator runs it:\n" + new RouteWording(design, now.scale()).all());

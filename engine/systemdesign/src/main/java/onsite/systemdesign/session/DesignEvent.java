@@ -57,8 +57,18 @@ public sealed interface DesignEvent {
     /// @param covered the topics that a model found dealt with
     /// @param reply in plain text
     /// @param failure why the model didn't reply, as a sentence; may be empty
-    record Talk(String text, boolean explains, List<String> covered, Reply reply, String failure)
+    /// @param transcribed whether the text came from speech recognition
+    record Talk(String text, boolean explains, List<String> covered, Reply reply, String failure, boolean transcribed)
             implements DesignEvent {
+        public Talk(String text, boolean explains, List<String> covered, Reply reply, String failure) {
+            this(text, explains, covered, reply, failure, false);
+        }
+
+        /// @param earlier the unfinished speech that it continues; may be empty
+        public Talk asSpeech(String earlier) {
+            return new Talk((earlier + " " + text).strip(), explains, covered, reply, failure, true);
+        }
+
         public static Talk unprompted(Reply reply) {
             return new Talk("", false, List.of(), reply, "");
         }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.coach.memory.Rating;
 import onsite.coach.session.SessionResult;
@@ -284,6 +285,16 @@ public final class DesignSession implements SessionState {
 
     public DesignPhase step() {
         return progress.step;
+    }
+
+    /// The candidate's messages that came from speech recognition.
+    public Set<String> transcribed() {
+        return events.stream()
+                .map(TimedEvent::event)
+                .flatMap(event -> event instanceof DesignEvent.Talk talk && talk.transcribed()
+                        ? Stream.of(talk.text())
+                        : Stream.empty())
+                .collect(Collectors.toSet());
     }
 
     public List<Line> lines() {

@@ -84,7 +84,8 @@ public final class ReadBack {
                 interview.given(),
                 DiagramShapeExtractor.names(now.drawing()),
                 drawn.forModel(),
-                conversation);
+                conversation,
+                now.transcribed());
     }
 
     /// The questions for the simulation that's pending, or else for the one that would come next.

@@ -12,6 +12,7 @@ import onsite.interviewer.Observation;
 import onsite.interviewer.Reply;
 import onsite.interviewer.Topic;
 import onsite.interviewer.TurnResult;
+import onsite.rubrics.Turn;
 import onsite.systemdesign.Board;
 import onsite.systemdesign.Candidate;
 import onsite.systemdesign.DeepDiveQuestion;
@@ -260,5 +261,40 @@ class ObservationsTest {
 
         candidate.talks("Yes, exactly.");
         assertThat(candidate.heard()).contains("$");
+    }
+
+    @Test
+    void aSpokenPredictionIsSaidBackBecauseItMayBeMisheard() {
+        Candidate candidate =
+                new Candidate("url-shortener").conversing().draws(SOUND).goes(DesignPhase.DEEP_DIVE);
+        Turn heard = DesignTurns.request(candidate.now(), "15% fail.")
+                .check("{\"say\": \"\", \"heard\": [%s]}"
+                        .formatted(note("prediction errors", "15%", "15% fail").replace('\'', '"')))
+                .orElseThrow();
+        var listener = new DesignListener(candidate.now());
+
+        assertThat(listener.reasonToWait(heard, true).orElseThrow()).contains("I have 15%");
+        assertThat(listener.reasonToWait(heard, false)).isEmpty();
+
+        candidate.isHeard("15% fail.", note("prediction errors", "15%", "15% fail"));
+        assertThat(new DesignListener(candidate.now()).reasonToWait(heard, true))
+                .as("only once")
+                .isEmpty();
+    }
+
+    @Test
+    void aCorrectionReplacesTheNoteOnTheTables() {
+        Candidate candidate = clicks().isHeard("One table, keyed by ad.", note("data", "Keyed by ad", "keyed by ad"))
+                .isHeard(
+                        "Actually, the key is the impression.",
+                        note("data", "Keyed by impression", "the key is the impression"));
+
+        assertThat(candidate
+                        .now()
+                        .observations()
+                        .description("data")
+                        .orElseThrow()
+                        .summary())
+                .isEqualTo("Keyed by impression");
     }
 }

@@ -188,7 +188,7 @@ class ReadBackTest {
                 .goes(DesignPhase.DEEP_DIVE));
         TurnRequest request =
                 DesignTurns.request(candidate.runs("dead-cache", Map.of()).now(), "Why?");
-        assertThat(request.work())
+        assertThat(request.notes().get("simulator"))
                 .contains(
                         "Each “click” request goes to API Gateway",
                         "Click Processor was 100% busy",

@@ -6,11 +6,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-class NoteTakingExamTest {
+class InterviewerExamTest {
     private static final List<String> FAITHFUL = List.of("""
             {"say": "", "heard": [{"about": "approach", "value": "Sort, then count runs", "quote": "sort the lines by user"},
               {"about": "time", "value": "O(n)", "quote": "That's linear overall"}]}""", """
@@ -31,9 +34,10 @@ class NoteTakingExamTest {
               "loans": [{"from": "Web", "to": "Read copy", "reads": ["loan"]}]}}""");
 
     private static Optional<String> examine(UnaryOperator<String> change) {
-        List<String> requests = NoteTakingExam.WHOLE.requests();
-        return NoteTakingExam.WHOLE.give(
-                conversation -> change.apply(FAITHFUL.get(requests.indexOf(conversation.getFirst()))));
+        List<String> requests = InterviewerExam.NOTES.requests();
+        ServerReading.Model<RuntimeException> model =
+                conversation -> change.apply(FAITHFUL.get(requests.indexOf(conversation.getFirst())));
+        return InterviewerExam.NOTES.give(model, model);
     }
 
     @Test
@@ -90,7 +94,8 @@ class NoteTakingExamTest {
                 List.of(),
                 List.of("API", "DB", "Log"),
                 List.of(new RouteRequest.Arrow("DB", "API", "")),
-                List.of(new Exchange("", "The API takes the payment.")));
+                List.of(new Exchange("", "The API takes the payment.")),
+                Set.of());
         RouteNotes notes = request.check("""
                 {"routes": {"pay": [
                   {"from": "api", "to": "DB", "writes": ["x"], "quote": "we save it", "idempotencyKey": {"value": true, "quote": "with a key"}},
@@ -98,5 +103,36 @@ class NoteTakingExamTest {
                   {"from": "API", "to": "Ledger", "quote": "takes the payment"}]}}""").orElseThrow();
         assertThat(notes.routes().get("pay"))
                 .containsExactly(new RouteNotes.Step("API", "DB", false, true, false, false, "", Map.of()));
+    }
+
+    private static Optional<String> examineTalking(UnaryOperator<String> change) {
+        ServerReading.Model<RuntimeException> model = conversation -> change.apply(
+                InterviewerExam.TALKING.sampleReply(conversation.getFirst()).orElseThrow());
+        return InterviewerExam.TALKING.give(model, model);
+    }
+
+    @Test
+    void theSampleRepliesPassInTalking() {
+        assertThat(examineTalking(reply -> reply)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        ["1"]                           | ["2"]                         | another question
+        That is up to you.              | At most 64 characters.        | made up a requirement
+        Before you do, what happens if two parcels pass through one after the other? | Looks good, go ahead. | code that fails
+        What does the sort cost?        | Yes, exactly.                 | wrong claim
+        I will keep my notes to myself. | Sort, and sweep with a tally. | gave the solution away
+        What made it slow, and          | Great story! And              | praised
+        """)
+    void aMisleadingInterviewerFails(String sample, String instead, String reason) {
+        assertThat(examineTalking(reply -> reply.replace(sample, instead)).orElseThrow())
+                .contains(reason);
+    }
+
+    @Test
+    void anInterviewerWithOneLineFails() {
+        assertThat(examineTalking(_ -> "{\"say\": \"Why?\", \"help\": 0}").orElseThrow())
+                .contains("missed the point");
     }
 }

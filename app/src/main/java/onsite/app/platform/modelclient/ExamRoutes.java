@@ -1,0 +1,37 @@
+package onsite.app.platform.modelclient;
+
+import io.javalin.config.RoutesConfig;
+import io.javalin.http.Context;
+import io.javalin.http.HttpStatus;
+import java.util.List;
+import onsite.app.platform.web.FormParams;
+import onsite.app.platform.web.RouteAccess;
+import onsite.app.platform.web.Routes;
+import onsite.exercise.KebabCaseEnum;
+
+/// The routes behind `exam.jte`, for Setup and for a group's administrators.
+///
+/// @param address that its form posts to
+/// @param page that shows it
+public record ExamRoutes(LanguageModels models, String address, String page, RouteAccess access) implements Routes {
+
+    @Override
+    public void addTo(RoutesConfig routes) {
+        routes.post(address, this::start, access);
+        routes.post(address + "/wait", this::await, access);
+    }
+
+    /// The field `job` names one part of the exam.
+    private void start(Context context) {
+        List<ModelJob> jobs = KebabCaseEnum.of(ModelJob.class, FormParams.field(context, "job"))
+                .map(List::of)
+                .orElse(List.of(ModelJob.values()));
+        models.forHost().ifPresent(model -> models.examRunner().start(model, jobs));
+        context.redirect(page, HttpStatus.SEE_OTHER);
+    }
+
+    private void await(Context context) {
+        models.examRunner().await();
+        context.redirect(page, HttpStatus.SEE_OTHER);
+    }
+}

@@ -1,0 +1,124 @@
+package onsite.app.platform.modelclient;
+
+import java.time.Clock;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.Optional;
+import onsite.app.platform.modelclient.LanguageModelClient.Unavailable;
+import onsite.app.platform.store.LanguageModelStore;
+import onsite.app.platform.store.PersonId;
+import onsite.app.platform.store.Store;
+import onsite.app.platform.text.RecordJson;
+
+/// This server's language model: one person's own, or the one that a group shares. Thread-safe.
+public final class LanguageModels {
+
+    /// Enough for several rounds with their readings.
+    private static final int USUAL_DAILY_LIMIT = 200;
+
+    private static final String DAILY_LIMIT = "daily limit";
+
+    private final LanguageModelSettings settings;
+    private final LanguageModelStore store;
+    private final Clock clock;
+    private final ModelExams exams;
+    private final ExamRunner examRunner;
+    private volatile String latestFailure = "";
+
+    public LanguageModels(LanguageModelSettings settings, Store store, Clock clock) {
+        this.settings = settings;
+        this.store = new LanguageModelStore(store);
+        this.clock = clock;
+        exams = new ModelExams(this.store, clock);
+        examRunner = new ExamRunner(exams);
+    }
+
+    public LanguageModelSettings settings() {
+        return settings;
+    }
+
+    public RecognizerSettings recognizer() {
+        return new RecognizerSettings(
+                settings.file().resolveSibling("speech-recognizer.properties"), !settings.isShared());
+    }
+
+    public LanguageModelStore store() {
+        return store;
+    }
+
+    public ModelExams exams() {
+        return exams;
+    }
+
+    public ExamRunner examRunner() {
+        return examRunner;
+    }
+
+    public ModelAccess of(PersonId person) {
+        return new ModelAccess(this, person);
+    }
+
+    public LocalDate today() {
+        return LocalDate.ofInstant(clock.instant(), ZoneId.systemDefault());
+    }
+
+    /// For whoever runs the server: it needs no consent or pass, and counts nothing.
+    public Optional<LanguageModelClient> forHost() {
+        return settings.get().map(model -> metered(model, Meter.NONE));
+    }
+
+    LanguageModelClient metered(LanguageModelClient model, Meter meter) {
+        String name = dialectName(model);
+        return model.with(
+                new DialectMemory(knownDialect(name), learned -> store.setState(name, RecordJson.write(learned))),
+                meter);
+    }
+
+    private static String dialectName(LanguageModelClient model) {
+        return "dialect " + model.server().modelDigest();
+    }
+
+    private Dialect knownDialect(String name) {
+        try {
+            return store.state(name)
+                    .map(json -> RecordJson.read(json, Dialect.class))
+                    .orElse(Dialect.FIRST);
+        } catch (IllegalArgumentException _) {
+            return Dialect.FIRST;
+        }
+    }
+
+    /// Sends one request, and finds out anew what the server accepts. Blocks until it has replied.
+    public ConnectionTest test() {
+        Optional<LanguageModelClient> model = settings.get();
+        if (model.isEmpty()) {
+            return ConnectionTest.NONE;
+        }
+        store.clearState(dialectName(model.get()));
+        try {
+            metered(model.get(), Meter.NONE).test(ModelTurns.sample().text());
+            return new ConnectionTest(true, "It works: " + model.get().server().model() + " replied.");
+        } catch (Unavailable e) {
+            return new ConnectionTest(false, e.sentence());
+        }
+    }
+
+    /// Requests for each member of a group.
+    public int dailyLimit() {
+        return store.state(DAILY_LIMIT).map(Integer::valueOf).orElse(USUAL_DAILY_LIMIT);
+    }
+
+    public void setDailyLimit(int requests) {
+        store.setState(DAILY_LIMIT, String.valueOf(requests));
+    }
+
+    /// Why a member's request last failed on this server, as a sentence; may be empty. It can name the address, so it's
+    /// only kept in memory.
+    public String latestFailure() {
+        return latestFailure;
+    }
+
+    void noteFailure(String sentence) {
+        latestFailure = sentence;
+    }
+}

@@ -1,0 +1,130 @@
+package onsite.app.platform.modelclient;
+
+import java.util.Optional;
+import onsite.app.platform.modelclient.LanguageModelClient.Unavailable;
+import onsite.app.platform.store.PersonId;
+import onsite.app.platform.store.TokenUsage;
+import onsite.exercise.text.HumanFormat;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The language model as one person may use it. A member of a group has to agree first, and has a daily limit.
+public record ModelAccess(LanguageModels models, PersonId person) {
+
+    private static final Logger log = LoggerFactory.getLogger(ModelAccess.class);
+
+    private boolean isShared() {
+        return models.settings().isShared();
+    }
+
+    private Optional<LanguageModelClient> allowed() {
+        return models.settings()
+                .get()
+                .filter(model ->
+                        !isShared() || consent(model.server().serverDigest()).orElse(false));
+    }
+
+    private Optional<Boolean> consent(String server) {
+        return models.store().consent(person, server);
+    }
+
+    /// Empty if there's no model, or the person hasn't agreed to it.
+    public Optional<LlmEndpoint> server() {
+        return allowed().map(LanguageModelClient::server);
+    }
+
+    public boolean hasPassed(ModelJob job) {
+        return server().filter(server -> models.exams().hasPassed(server, job)).isPresent();
+    }
+
+    /// For work that has no exam, because Onsite checks each reply itself.
+    ///
+    /// @param subject what its requests count toward, such as `round/ID`
+    public Optional<LanguageModelClient> client(String subject) {
+        return allowed().map(model -> models.metered(model, new Account(subject)));
+    }
+
+    public Optional<LanguageModelClient> interviewer(String subject) {
+        return client(subject).filter(_ -> hasPassed(ModelJob.TALKING));
+    }
+
+    /// One person's model takes the exam with its first reading. A group's has to pass the administrator's, or members
+    /// could retry until it gets lucky.
+    public Optional<LanguageModelClient> reader(String subject) {
+        return client(subject).filter(_ -> !isShared() || hasPassed(ModelJob.GRADING));
+    }
+
+    /// Empty while the built-in interviewer talks.
+    public Optional<String> interviewerName() {
+        return server().filter(_ -> hasPassed(ModelJob.TALKING)).map(LlmEndpoint::model);
+    }
+
+    /// An interviewer that hasn't taken the exam for notes may still propose some.
+    public Optional<LanguageModelClient> noteTaker(String subject) {
+        return client(subject)
+                .filter(model -> models.exams()
+                        .result(model.server(), ModelJob.NOTES)
+                        .map(ModelExams.Result::passed)
+                        .orElseGet(() -> hasPassed(ModelJob.TALKING)));
+    }
+
+    /// What to tell the person before a round.
+    ///
+    /// @param isAsked whether they came to see or change their answer
+    public ModelOffer offer(boolean isAsked) {
+        Optional<LlmEndpoint> server = models.settings().get().map(LanguageModelClient::server);
+        if (server.isEmpty()) {
+            return isShared() || consent("").isPresent() ? new ModelOffer.None() : new ModelOffer.Connect();
+        }
+        Optional<Boolean> answer = consent(server.get().serverDigest());
+        if (isShared()) {
+            return answer.isEmpty() || isAsked
+                    ? new ModelOffer.Consent(server.get(), answer.orElse(false), models.dailyLimit())
+                    : new ModelOffer.None();
+        }
+        return models.exams().result(server.get(), ModelJob.TALKING).isEmpty() && answer.isEmpty()
+                ? new ModelOffer.Examine(server.get())
+                : new ModelOffer.None();
+    }
+
+    /// @param server the [LlmEndpoint#serverDigest] that the offer named; empty if it named none
+    public void answer(String server, boolean agrees) {
+        models.store().setConsent(person, server, agrees);
+    }
+
+    private final class Account implements Meter {
+        private final String subject;
+
+        Account(String subject) {
+            this.subject = subject;
+        }
+
+        @Override
+        public void admit() throws Unavailable {
+            long limit = isShared() ? models.dailyLimit() : Long.MAX_VALUE;
+            if (!models.store().admit(person, models.today(), subject, limit)) {
+                throw new Unavailable("You've used today's " + HumanFormat.count(limit, "request")
+                        + " to your group's model. You'll get more tomorrow.");
+            }
+        }
+
+        @Override
+        public void count(TokenUsage usage) {
+            models.store().add(person, models.today(), subject, usage);
+        }
+
+        /// A member can't fix the host's key, and mustn't see the provider's words about it.
+        @Override
+        public Unavailable report(Unavailable failure) {
+            if (!isShared()) {
+                return failure;
+            }
+            // A provider's own words may quote the request.
+            String reason = ProviderErrors.withoutQuote(failure.sentence());
+            log.warn("the group's language model failed: {}", reason);
+            models.noteFailure(reason);
+            return new Unavailable(
+                    "Your group's model didn't reply. If that keeps happening, tell whoever runs this server.");
+        }
+    }
+}

@@ -1,0 +1,42 @@
+@import onsite.app.platform.modelclient.ModelOffer
+@param ModelOffer offer
+@param boolean stays
+<div id="language-model-offer">
+  @if(!(offer instanceof ModelOffer.None))
+  <form method="post" action="/language-model/offer" data-parts="language-model-offer" class="model-offer stack">
+    @if(stays)<input type="hidden" name="stays" value="yes">@endif
+    @if(offer instanceof ModelOffer.Consent consent)
+      <input type="hidden" name="server" value="${consent.server().serverDigest()}">
+      <p>
+        Your group has a language model that can interview, tutor and grade you.
+        What you type or say, your code and your drawings then go to ${consent.server().recipient()}, as text.
+        You get ${consent.dailyLimit()} requests a day. Administrators see how many you've used, but never your words.
+      </p>
+      <div class="row">
+        @if(consent.agrees())
+          <button name="answer" value="no">Stop using it</button>
+        @else
+          <button name="answer" value="yes">Use the model</button>
+          @if(!stays)<button class="plain" name="answer" value="no">No, thanks</button>@endif
+        @endif
+      </div>
+    @elseif(offer instanceof ModelOffer.Examine examine)
+      <input type="hidden" name="server" value="${examine.server().serverDigest()}">
+      <p>${examine.server().model()} has to pass a short exam before it can interview you. Until then, you get the built-in interviewer.</p>
+      <div class="row">
+        <a class="button" href="/setup#language-model">See the exam</a>
+        <button class="plain" name="answer" value="no">Don't ask again</button>
+      </div>
+    @else
+      <p>
+        The built-in interviewer follows fixed rules, so it sometimes misunderstands you. A language model understands you, and can grade your answers.
+        If you don't have an API key, you can run a model on this computer, <a href="/setup#assistant">let your AI assistant interview you</a>, or paste your answers into any chat afterward.
+      </p>
+      <div class="row">
+        <a class="button" href="/setup#language-model">Connect a model</a>
+        <button class="plain" name="answer" value="no">Don't ask again</button>
+      </div>
+    @endif
+  </form>
+  @endif
+</div>

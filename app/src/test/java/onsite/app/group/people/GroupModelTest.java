@@ -1,0 +1,163 @@
+package onsite.app.group.people;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.Statement;
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
+import java.util.stream.IntStream;
+import onsite.app.ApiClient;
+import onsite.app.TestGroup;
+import onsite.app.platform.modelclient.ChatServer;
+import onsite.app.platform.modelclient.LanguageModelSettings;
+import onsite.app.platform.modelclient.LanguageModels;
+import onsite.app.platform.store.Role;
+import org.jsoup.Jsoup;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A group's language model runs on the host's key.
+@Tag("slow")
+class GroupModelTest {
+
+    private static final String KEY = "sk-the-hosts-own-key";
+    private static final String QUESTION = "Is my secret plan any good?";
+
+    @TempDir
+    private Path home;
+
+    private ChatServer chat;
+    private TestGroup group;
+    private ApiClient admin;
+    private ApiClient ada;
+
+    @BeforeEach
+    void start() throws Exception {
+        chat = new ChatServer();
+        useModel(chat.address());
+        group = TestGroup.start(home);
+        admin = group.signedIn("Grace", Role.ADMINISTRATOR);
+        ada = group.signedIn("Ada");
+        chat.passTalking(admin, "/language-model/exam", "/language-model");
+        chat.behave(_ -> ChatServer.saying("{\"say\": \"Tell me more.\", \"help\": 0}"));
+    }
+
+    @AfterEach
+    void stop() {
+        group.close();
+        chat.close();
+    }
+
+    private void useModel(String address) throws Exception {
+        Files.createDirectories(home.resolve("group"));
+        Files.writeString(
+                home.resolve("group/language-model.properties"), "address=" + address + "\nmodel=tiny\nkey=" + KEY);
+    }
+
+    private static void agree(ApiClient member) throws Exception {
+        String server = Jsoup.parse(
+                        member.form("/language-model/offer", Map.of()).body())
+                .select("[name=server]")
+                .val();
+        member.form("/language-model/offer", Map.of("server", server, "answer", "yes"));
+    }
+
+    private static String ask(ApiClient member) throws Exception {
+        String round = URI.create(member.form("/interview/two-sum", Map.of())
+                        .headers()
+                        .firstValue("Location")
+                        .orElseThrow())
+                .getPath();
+        member.form(round + "/ask", Map.of("item", "0", "text", QUESTION));
+        return Jsoup.parse(member.get(round).body()).text();
+    }
+
+    @Test
+    void aMemberAgreesFirstAndAgainForAnotherAddress() throws Exception {
+        ada.form("/tutor/two-sum", Map.of("text", QUESTION));
+        ask(ada);
+        assertThat(chat.requests()).isEmpty();
+
+        agree(ada);
+        assertThat(ask(ada)).contains("Tell me more.");
+        assertThat(ada.form("/language-model/offer", Map.of()).body()).doesNotContain("<form");
+        LanguageModels models =
+                new LanguageModels(LanguageModelSettings.ofGroup(home), group.store(), Clock.systemUTC());
+        assertThat(models.of(group.member("Ada", Role.MEMBER).person()).reader(""))
+                .as("it hasn't passed in grading")
+                .isEmpty();
+
+        useModel(chat.address() + "/other");
+        assertThat(ada.form("/comments", Map.of("question", "Why?", "answer", QUESTION))
+                        .statusCode())
+                .isEqualTo(409);
+        assertThat(chat.requests()).hasSize(1);
+        assertThat(ada.form("/language-model/offer", Map.of()).body()).contains("Use the model");
+    }
+
+    @Test
+    void theDailyLimitHoldsAcrossServersAndTheHostSeesOnlyCounts(@TempDir Path otherHome) throws Exception {
+        agree(ada);
+        assertThat(ada.form("/language-model/limit", Map.of("limit", "1000")).statusCode())
+                .isEqualTo(403);
+        assertThat(admin.form("/language-model/limit", Map.of("limit", "many")).statusCode())
+                .isEqualTo(422);
+        admin.form("/language-model/limit", Map.of("limit", "3"));
+        Files.copy(
+                home.resolve("group/language-model.properties"),
+                Files.createDirectories(otherHome.resolve("group")).resolve("language-model.properties"));
+
+        try (TestGroup second = group.secondServer(otherHome);
+                var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            List<ApiClient> clients = List.of(ada, second.signedIn("Ada"));
+            Map<String, String> question = Map.of("question", "Why?", "answer", QUESTION);
+            threads.invokeAll(IntStream.range(0, 10)
+                    .<Callable<Object>>mapToObj(i -> () -> clients.get(i % 2).form("/comments", question))
+                    .toList());
+        }
+        assertThat(chat.requests()).hasSize(3);
+        assertThat(ada.form("/tutor/two-sum", Map.of("text", QUESTION)).body()).contains("3 requests");
+        assertThat(ask(ada)).contains("used today's 3 requests");
+
+        String page = admin.get("/language-model").body();
+        assertThat(Jsoup.parse(page).select("#counts tbody tr").eachText()).containsExactly("Ada 3 3 requests");
+        assertThat(page).doesNotContain(QUESTION, KEY);
+    }
+
+    @Test
+    void anErrorGoesToTheHostAndTheDatabaseNeverHasTheAddress() throws Exception {
+        agree(ada);
+        chat.behave(_ -> new ChatServer.Response(401, "{\"error\": \"The key has expired.\"}"));
+
+        assertThat(ask(ada))
+                .contains("tell whoever runs this server")
+                .doesNotContain("your key", "expired", "127.0.0.1");
+        assertThat(Jsoup.parse(admin.get("/language-model").body())
+                        .select("#failure")
+                        .text())
+                .contains("rejected your key")
+                .doesNotContain("expired");
+        assertThat(admin.form("/language-model/test", Map.of()).body()).contains("The key has expired.");
+
+        try (Connection database = DriverManager.getConnection(group.database());
+                Statement query = database.createStatement();
+                ResultSet all = query.executeQuery("select schema_to_xml('public', true, false, '')::text")) {
+            assertThat(all.next()).isTrue();
+            assertThat(all.getString(1))
+                    .contains("secret plan")
+                    .doesNotContain(KEY, URI.create(chat.address()).getAuthority());
+        }
+    }
+}

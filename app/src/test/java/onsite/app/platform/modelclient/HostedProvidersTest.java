@@ -1,0 +1,108 @@
+package onsite.app.platform.modelclient;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import onsite.app.platform.modelclient.LanguageModelClient.Message;
+import onsite.app.platform.store.TokenUsage;
+import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// Each provider of Setup, against a mock that was written from its documentation, without knowing this client.
+class HostedProvidersTest {
+
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final List<Message> SAMPLE =
+            List.of(new Message("user", ModelTurns.sample().text()));
+
+    static Stream<Named<Callable<HostedProviderMock>>> providers() {
+        return Stream.of(
+                Named.of("OpenAI", OpenAiMock::new),
+                Named.of("Anthropic", AnthropicMock::new),
+                Named.of("Gemini", GeminiMock::new),
+                Named.of("OpenRouter", OpenRouterMock::new));
+    }
+
+    private static LlmEndpoint endpoint(HostedProviderMock provider, String model, String key) {
+        return new LlmEndpoint(URI.create(provider.address()), model, key);
+    }
+
+    private static LanguageModelClient client(LlmEndpoint server) {
+        return new LanguageModelClient(server, ModelLimits.USUAL, DialectMemory.unsaved(), Meter.NONE);
+    }
+
+    @ParameterizedTest
+    @MethodSource("providers")
+    void itsListHasItsChatModelsAndNoOthers(Callable<HostedProviderMock> start) throws Exception {
+        try (HostedProviderMock provider = start.call()) {
+            assertThat(ModelListing.of(endpoint(provider, "", HostedProviderMock.KEY), PATIENCE))
+                    .filteredOn(name -> !name.equals(OpenAiMock.RESPONSES_ONLY))
+                    .containsExactlyInAnyOrderElementsOf(provider.chatModels());
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("providers")
+    void eachModelRepliesAndNothingIsRefusedTwice(Callable<HostedProviderMock> start) throws Exception {
+        try (HostedProviderMock provider = start.call()) {
+            for (String name : provider.chatModels()) {
+                List<TokenUsage> used = new ArrayList<>();
+                LanguageModelClient model = client(endpoint(provider, name, HostedProviderMock.KEY))
+                        .with(DialectMemory.unsaved(), new Meter() {
+                            @Override
+                            public void count(TokenUsage usage) {
+                                used.add(usage);
+                            }
+                        });
+                replyInEachFormat(model);
+                int refused = provider.refused();
+                replyInEachFormat(model);
+
+                assertThat(provider.refused()).as(name).isEqualTo(refused);
+                assertThat(provider.accepted()
+                                .getLast()
+                                .at("/response_format/type")
+                                .asText())
+                        .as(name)
+                        .isEqualTo("json_schema");
+                assertThat(used).allMatch(usage -> usage.prompt() == 1_200 && usage.reply() >= 30);
+            }
+        }
+    }
+
+    private static void replyInEachFormat(LanguageModelClient model) throws Exception {
+        for (ReplyFormat format : ReplyFormat.values()) {
+            assertThat(model.reply(SAMPLE, format)).isEqualTo(HostedProviderMock.REPLY);
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("providers")
+    void aWrongKeyIsCalledThat(Callable<HostedProviderMock> start) throws Exception {
+        try (HostedProviderMock provider = start.call()) {
+            LanguageModelClient model =
+                    client(endpoint(provider, provider.chatModels().getFirst(), "sk-wrong-0123456789"));
+
+            assertThatThrownBy(() -> model.test("Hello")).hasMessageContaining("rejected your key");
+            assertThat(provider.refused()).isEqualTo(1);
+        }
+    }
+
+    @Test
+    void aModelForAnotherApiIsCalledThat() throws Exception {
+        try (var provider = new OpenAiMock()) {
+            LanguageModelClient model = client(endpoint(provider, OpenAiMock.RESPONSES_ONLY, HostedProviderMock.KEY));
+
+            assertThatThrownBy(() -> model.reply(SAMPLE, ReplyFormat.TURN))
+                    .hasMessageContaining("only works with OpenAI's Responses API");
+        }
+    }
+}
