@@ -96,19 +96,22 @@ final class SqlitePageScanner implements AutoCloseable {
         }
     }
 
+    /// The last page of a truncated file is short, so that no row is completed with zeros.
     private ByteBuffer page(long number) throws IOException {
         Long position = logged.get(number);
-        return wal != null && position != null
-                ? read(wal, position, pageBytes)
-                : read(file, (number - 1) * pageBytes, pageBytes);
+        if (wal != null && position != null) {
+            return read(wal, position, pageBytes);
+        }
+        long start = (number - 1) * pageBytes;
+        return read(file, start, Math.clamp(file.size() - start, 0, pageBytes));
     }
 
     /// Streams every intact row. Skips page 1, which has only the schema.
     void each(Consumer<Row> taker) throws IOException {
         for (long number = 2; number <= pages; number++) {
             ByteBuffer page = page(number);
-            int cells = page.get(0) == TABLE_LEAF ? Short.toUnsignedInt(page.getShort(3)) : 0;
-            for (int cell = 0; cell < Math.min(cells, (pageBytes - 8) / 2); cell++) {
+            int cells = page.limit() >= 8 && page.get(0) == TABLE_LEAF ? Short.toUnsignedInt(page.getShort(3)) : 0;
+            for (int cell = 0; cell < Math.min(cells, (page.limit() - 8) / 2); cell++) {
                 row(page, Short.toUnsignedInt(page.getShort(8 + 2 * cell))).ifPresent(taker);
             }
         }
@@ -145,7 +148,7 @@ final class SqlitePageScanner implements AutoCloseable {
         while (payload.hasRemaining()) {
             require(1 < next && next <= pages);
             ByteBuffer more = page(next);
-            require(more.mismatch(ByteBuffer.allocate(pageBytes)) >= 0); // not wiped
+            require(more.mismatch(ByteBuffer.allocate(more.limit())) >= 0); // not wiped
             next = more.getInt();
             payload.put(more.limit(4 + Math.min(pageBytes - 4, payload.remaining())));
         }

@@ -149,12 +149,27 @@ class DatabaseRecoveryTest {
             Salvaged got = salvage(Arrays.copyOf(bytes, length));
 
             int missing = original.size() - got.rows().size();
-            assertThat(original.containsAll(got.rows())).as("seed %d", seed).isTrue();
+            assertThat(got.rows().stream().filter(row -> !original.contains(row)))
+                    .as("seed %d", seed)
+                    .isEmpty();
             assertThat(got.rows().size()).isEqualTo(got.losses().rescued()).isGreaterThan(20);
             assertThat(got.losses().lost().size())
                     .as("seed %d", seed)
                     .isBetween(got.losses().complete() ? missing : 0, missing);
         }
+    }
+
+    @Test
+    void aFileThatEndsInsideALongRowDoesNotCompleteIt() throws IOException {
+        int lastPartOfARow = Jdbi.create("jdbc:sqlite:" + prepared.resolve("onsite.db"))
+                .withHandle(handle -> handle.createQuery(
+                                "select max(pageno) from dbstat where name = 'drafts' and pagetype = 'overflow'")
+                        .mapTo(Integer.class)
+                        .one());
+
+        Salvaged got = salvage(Arrays.copyOf(whole, (lastPartOfARow - 1) * PAGE + 100));
+
+        assertThat(got.rows().stream().filter(row -> !original.contains(row))).isEmpty();
     }
 
     @Test
