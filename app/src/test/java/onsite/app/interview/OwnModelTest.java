@@ -373,6 +373,8 @@ class OwnModelTest {
         assertThat(exam())
                 .allMatch(row -> row.startsWith("Failed. It "))
                 .anyMatch(row -> row.contains("built-in interviewer"));
+        assertThat(api.form("/language-model/offer", Map.of()).body()).contains("weak failed the exam");
+        assertThat(page("/setup")).contains("not interviewing");
         chat.requests().clear();
         say(explained(), "/ask", "Are there duplicates?");
         String room = post("/design/url-shortener", Map.of());

@@ -103,7 +103,7 @@ public final class WorkPolicy implements InterviewPolicy {
 
     @Override
     public boolean asksModel() {
-        return !message().text().isBlank() && !message().onlyAsksForTime();
+        return !message().text().isBlank();
     }
 
     /// A model reads the statement itself, so it needs no quotes from it.

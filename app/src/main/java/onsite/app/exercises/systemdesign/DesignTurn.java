@@ -10,6 +10,7 @@ import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.session.Session;
 import onsite.app.platform.store.SerialTaskRunner;
 import onsite.app.platform.web.FormParams;
+import onsite.interviewer.CandidateMessage;
 import onsite.interviewer.TurnLoop;
 import onsite.interviewer.TurnResult;
 import onsite.interviewer.Utterance;
@@ -49,7 +50,7 @@ record DesignTurn(
                 () -> simulations.inTurn(() -> DrawingCheck.of(now)),
                 said,
                 FormParams.field(context, "as"));
-        return new TurnLoop(policy, model());
+        return new TurnLoop(policy, model(policy.message()));
     }
 
     /// How long ago each of the model's failures was.
@@ -61,9 +62,9 @@ record DesignTurn(
                 .toList();
     }
 
-    private TurnLoop.Model model() {
+    private TurnLoop.Model model(CandidateMessage message) {
         TurnLoop.Model model = ModelTurns.of(
-                context, app.model(context), RoundState.subject(now.mockRound()), failureAges(app, session));
+                context, app.model(context), RoundState.subject(now.mockRound()), message, failureAges(app, session));
         return ModelTurns.isGiven(context)
                 ? request -> model.decide(() -> DesignTurns.withLaterDives(request.get(), now))
                 : model;

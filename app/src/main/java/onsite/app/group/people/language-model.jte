@@ -17,7 +17,7 @@
   </header>
   @if(view.server().isPresent())
   <section aria-labelledby="jobs" class="stack">
-    <div class="list-head"><h2 id="jobs">What it can do</h2></div>
+    <div class="list-head"><h2 id="jobs">Tests</h2></div>
     <form method="post" action="/language-model/test" id="model-test" data-parts="model-test" data-say="#tested" class="row">
       <button>Test the connection</button>
       <span class="hint-line while-busy">Waiting for a reply.</span>

@@ -127,8 +127,8 @@ public final class InterviewerTurn {
                 .filter(each -> !each.getValue().failure().isEmpty())
                 .map(each -> item.used().minus(item.at(each.getKey())))
                 .toList();
-        TurnLoop.Model model =
-                ModelTurns.of(request.context(), mock.app().model(mock.user()), round.subject(), failureAges);
+        TurnLoop.Model model = ModelTurns.of(
+                request.context(), mock.app().model(mock.user()), round.subject(), policy.message(), failureAges);
         return new TurnLoop(policy, asked -> model.decide(() -> asked.get().withTranscribed(transcribed(policy))));
     }
 

@@ -25,7 +25,7 @@ public record ExamView(List<Row> rows, boolean running, String trouble, boolean 
         }
 
         public String state() {
-            return result.map(it -> it.passed() ? "Passed" : "Failed").orElse("Not taken");
+            return result.map(it -> it.passed() ? "Passed" : "Failed").orElse("Not tested");
         }
 
         /// Why it failed, and what that means for the candidate.
@@ -41,6 +41,10 @@ public record ExamView(List<Row> rows, boolean running, String trouble, boolean 
 
     public boolean isComplete() {
         return rows.stream().allMatch(Row::passed);
+    }
+
+    public boolean mayTalk() {
+        return rows.stream().anyMatch(row -> row.job() == ModelJob.TALKING && row.passed());
     }
 
     public boolean isNew() {

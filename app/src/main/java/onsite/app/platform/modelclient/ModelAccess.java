@@ -82,8 +82,9 @@ public record ModelAccess(LanguageModels models, PersonId person) {
                     ? new ModelOffer.Consent(server.get(), answer.orElse(false), models.dailyLimit())
                     : new ModelOffer.None();
         }
-        return models.exams().result(server.get(), ModelJob.TALKING).isEmpty() && answer.isEmpty()
-                ? new ModelOffer.Examine(server.get())
+        Optional<ModelExams.Result> result = models.exams().result(server.get(), ModelJob.TALKING);
+        return result.filter(ModelExams.Result::passed).isEmpty() && answer.isEmpty()
+                ? new ModelOffer.Examine(server.get(), result.isPresent())
                 : new ModelOffer.None();
     }
 

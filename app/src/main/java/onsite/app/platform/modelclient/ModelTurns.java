@@ -8,6 +8,7 @@ import java.util.Optional;
 import onsite.app.platform.modelclient.LanguageModelClient.Message;
 import onsite.app.platform.web.FormParams;
 import onsite.exercise.interview.Level;
+import onsite.interviewer.CandidateMessage;
 import onsite.interviewer.TurnDecision;
 import onsite.interviewer.TurnLoop;
 import onsite.rubrics.AnswerType;
@@ -32,7 +33,8 @@ public final class ModelTurns {
     ///
     /// @param subject what the request counts toward, such as `round/ID`
     /// @param failureAges how long ago each of the model's failures in this interview was
-    public static TurnLoop.Model of(Context form, ModelAccess access, String subject, List<Duration> failureAges) {
+    public static TurnLoop.Model of(
+            Context form, ModelAccess access, String subject, CandidateMessage message, List<Duration> failureAges) {
         if (isGiven(form)) {
             return request -> {
                 String given = FormParams.optionalText(form, "turn", TURN_MAX);
@@ -43,7 +45,7 @@ public final class ModelTurns {
                         "");
             };
         }
-        if (keepsFailing(failureAges)) {
+        if (keepsFailing(failureAges) || message.onlyAsksForTime()) {
             return TurnLoop.Model.NONE;
         }
         return request -> access.interviewer(subject)

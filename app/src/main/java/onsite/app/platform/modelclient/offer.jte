@@ -22,14 +22,18 @@
       </div>
     @elseif(offer instanceof ModelOffer.Examine examine)
       <input type="hidden" name="server" value="${examine.server().serverDigest()}">
-      <p>${examine.server().model()} has to pass a short exam before it can interview you. Until then, you get the built-in interviewer.</p>
+      @if(examine.failed())
+        <p>${examine.server().model()} failed the exam for talking, so you get the built-in interviewer.</p>
+      @else
+        <p>${examine.server().model()} has to pass a short exam before it can interview you. Until then, you get the built-in interviewer.</p>
+      @endif
       <div class="row">
         <a class="button" href="/setup#language-model">See the exam</a>
         <button class="plain" name="answer" value="no">Don't ask again</button>
       </div>
     @else
       <p>
-        The built-in interviewer follows fixed rules, so it sometimes misunderstands you. A language model understands you, and can grade your answers.
+        The built-in interviewer follows fixed rules, so it sometimes misunderstands you. A language model talks freely, and can grade your answers.
         If you don't have an API key, you can run a model on this computer, <a href="/setup#assistant">let your AI assistant interview you</a>, or paste your answers into any chat afterward.
       </p>
       <div class="row">

@@ -46,6 +46,11 @@ public record LanguageModelForm(Optional<LlmEndpoint> server, Optional<ExamView>
                 .toString();
     }
 
+    /// For the fold, which is often closed.
+    public String summary() {
+        return note() + (exam.filter(it -> !it.mayTalk()).isPresent() ? ", not interviewing" : "");
+    }
+
     public String note() {
         return server.map(it -> it.model() + " at " + it.host()).orElse("Off");
     }
@@ -70,6 +75,9 @@ public record LanguageModelForm(Optional<LlmEndpoint> server, Optional<ExamView>
     }
 
     public String keyHint() {
+        if (step instanceof Step.Listed) {
+            return "The server replied, and Onsite has kept any key that you entered. Choose a model below.";
+        }
         return server.filter(it -> !it.key().isEmpty()).isPresent()
                 ? "Leave it empty to keep the saved key."
                 : "It stays in your data folder, and is never exported.";

@@ -54,9 +54,7 @@ public record RecognizerPages(RecognizerSettings settings, BiConsumer<Context, V
         Optional<LlmEndpoint> server = read(context, form);
         Optional<LlmEndpoint> before = settings.get();
         if (server.isEmpty()) {
-            show.accept(
-                    context.status(HttpStatus.UNPROCESSABLE_CONTENT),
-                    new View(before, form, Optional.empty(), ConnectionTest.NONE));
+            show.accept(context, new View(before, form, Optional.empty(), ConnectionTest.NONE));
             return;
         }
         URI address = server.get().address();

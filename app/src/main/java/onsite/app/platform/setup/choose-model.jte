@@ -3,17 +3,18 @@
 @param LanguageModelForm choice
 <div class="stack">
   <h3>On this computer</h3>
-  <form method="post" action="/setup/language-model/local" data-parts="model-setup" data-say="#local-models" class="row">
+  <form method="post" action="/setup/language-model/local" data-parts="model-setup" data-say="#local-models" data-focus="local-models" class="row">
     <button>Look for local models</button>
     <span class="hint-line">Checks Ollama, LM Studio and llama.cpp. You don't need a key.</span>
   </form>
   @if(choice.step() instanceof LanguageModelForm.Step.Searched searched)
-    <div id="local-models" class="stack">
+    <div id="local-models" class="stack" tabindex="-1">
       @if(searched.found().isEmpty())
         <p>Onsite found no models. Start Ollama, LM Studio's server or llama-server with a model, and look again. ${searched.advice()}</p>
       @endif
       @for(var server : searched.found())
-        <form method="post" action="/setup/language-model" data-parts="model-setup language-model-note places-note" data-say="#tested" class="stack">
+        <form method="post" action="/setup/language-model" data-parts="model-setup language-model-note places-note"
+          data-say="#tested" data-focus="test-model" class="stack">
           <input type="hidden" name="address" value="${server.address().toString()}">
           <input type="hidden" name="test" value="yes">
           <div class="row">
@@ -29,7 +30,7 @@
   @endif
 
   <h3>From a provider</h3>
-  <form method="post" action="/setup/language-model/list" data-parts="model-setup" data-say="#key-about" class="stack provider-form">
+  <form method="post" action="/setup/language-model/list" data-parts="model-setup" data-say="#key-about" data-focus="model key" class="stack provider-form">
     <div class="field">
       <label for="provider">Provider</label>
       <select id="provider" name="provider">
@@ -46,16 +47,17 @@
     <div class="row"><button>List its models</button></div>
   </form>
   @if(choice.step() instanceof LanguageModelForm.Step.Listed listed)
-    <form method="post" action="/setup/language-model" data-parts="model-setup language-model-note places-note" data-say="#tested" class="stack">
+    <form method="post" action="/setup/language-model" data-parts="model-setup language-model-note places-note"
+          data-say="#tested" data-focus="test-model" class="stack">
       <input type="hidden" name="address" value="${listed.address().toString()}">
       <input type="hidden" name="test" value="yes">
       <div class="field">
         <label for="model">Model</label>
         @if(listed.models().isEmpty())
-          <input id="model" name="model" required maxlength="200" autocomplete="off" autofocus aria-describedby="model-about">
+          <input id="model" name="model" required maxlength="200" autocomplete="off" aria-describedby="model-about">
           <p id="model-about" class="hint-line">This server lists no models, so enter the name that it uses.</p>
         @else
-          <select id="model" name="model" required autofocus aria-describedby="model-about">
+          <select id="model" name="model" required aria-describedby="model-about">
             <option value="">Choose one</option>
             @for(String model : listed.models())<option>${model}</option>@endfor
           </select>

@@ -5,7 +5,7 @@
     <form method="post" action="/setup/language-model/test" data-parts="model-setup" data-say="#tested" class="stack">
       <div class="row">
         <b id="model-in-use">${choice.note()}</b>
-        <button>Test it</button>
+        <button id="test-model">Test it</button>
         <button form="model-off">Turn it off</button>
       </div>
       <p class="hint-line while-busy">Waiting for a reply. A local model may have to load first.</p>

@@ -37,7 +37,7 @@
     @template.platform.web.fold(
         id = "language-model",
         title = "Your own language model",
-        note = view.choice().note(),
+        note = view.choice().summary(),
         open = view.choice().isOpen(),
         content = @`@template.platform.setup.language-model(choice = view.choice())`)
     @template.platform.web.fold(

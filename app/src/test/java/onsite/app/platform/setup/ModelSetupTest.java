@@ -186,4 +186,13 @@ class ModelSetupTest {
         } while (heard.contains("\"transcribing\":true"));
         return heard;
     }
+
+    @Test
+    void aBadAddressOfARecognizerGetsASentenceThatThePageCanShow() throws Exception {
+        var response = api.form("/setup/recognizer", Map.of("speech-address", "127.0.0.1:8081"));
+
+        assertThat(response.statusCode()).isEqualTo(200);
+        assertThat(Jsoup.parse(response.body()).select("#recognizer-result").text())
+                .contains("Start with http://");
+    }
 }

@@ -92,7 +92,7 @@ public final class DesignPolicy implements InterviewPolicy {
 
     @Override
     public boolean asksModel() {
-        return !replies.overrulesModel(message()) && !message().onlyAsksForTime();
+        return !replies.overrulesModel(message());
     }
 
     @Override
