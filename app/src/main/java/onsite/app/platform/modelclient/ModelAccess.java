@@ -45,18 +45,18 @@ public record ModelAccess(LanguageModels models, PersonId person) {
     }
 
     public Optional<LanguageModelClient> interviewer(String subject) {
-        return client(subject).filter(_ -> hasPassed(ModelJob.TALKING));
+        return hasPassed(ModelJob.TALKING) ? client(subject) : Optional.empty();
     }
 
     /// One person's model takes the exam with its first reading. A group's has to pass the administrator's, or members
     /// could retry until it gets lucky.
     public Optional<LanguageModelClient> reader(String subject) {
-        return client(subject).filter(_ -> !isShared() || hasPassed(ModelJob.GRADING));
+        return !isShared() || hasPassed(ModelJob.GRADING) ? client(subject) : Optional.empty();
     }
 
     /// Empty while the built-in interviewer talks.
     public Optional<String> interviewerName() {
-        return server().filter(_ -> hasPassed(ModelJob.TALKING)).map(LlmEndpoint::model);
+        return hasPassed(ModelJob.TALKING) ? server().map(LlmEndpoint::model) : Optional.empty();
     }
 
     /// An interviewer that hasn't taken the exam for notes may still propose some.

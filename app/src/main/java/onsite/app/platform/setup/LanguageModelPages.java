@@ -146,7 +146,10 @@ final class LanguageModelPages implements Routes {
         } else if (key.isEmpty() && hosted.isPresent()) {
             form.complain("key", "Paste a key from your account with this provider.");
         }
-        return address.filter(_ -> !form.hasComplaints()).map(it -> new LlmEndpoint(it, form.value("model"), key));
+        if (form.hasComplaints()) {
+            return Optional.empty();
+        }
+        return address.map(it -> new LlmEndpoint(it, form.value("model"), key));
     }
 
     private String knownKey(Optional<URI> address) {

@@ -86,8 +86,10 @@ public record RecognizerPages(RecognizerSettings settings, BiConsumer<Context, V
                 .filter(old -> address.equals(Optional.of(old.address())))
                 .map(LlmEndpoint::key)
                 .orElse("");
-        return address.filter(_ -> !form.hasComplaints())
-                .map(it -> new LlmEndpoint(it, form.value(MODEL), typed.isEmpty() ? kept : typed));
+        if (form.hasComplaints()) {
+            return Optional.empty();
+        }
+        return address.map(it -> new LlmEndpoint(it, form.value(MODEL), typed.isEmpty() ? kept : typed));
     }
 
     private void turnOff(Context context) {
