@@ -26,6 +26,12 @@ import onsite.runner.language.Program;
 /// that shows it growing.
 record BannedTechniqueCheck(ReferenceSolutionRunner solutions, ExtraMemoryMeter memory) {
     void enforce(VerdictExplainer.JudgedRun judged) throws IOException, InterruptedException, BrokenPackageException {
+        enforce(judged, judged.cases());
+    }
+
+    /// @param cases the tests to measure memory on
+    void enforce(VerdictExplainer.JudgedRun judged, List<TestCase> cases)
+            throws IOException, InterruptedException, BrokenPackageException {
         if (judged.conclusion().verdict() != Verdict.ACCEPTED
                 || judged.problem().limits().bans().isEmpty()) {
             return;
@@ -36,7 +42,7 @@ record BannedTechniqueCheck(ReferenceSolutionRunner solutions, ExtraMemoryMeter 
             if (use.isEmpty()) {
                 continue;
             }
-            Optional<String> breach = breach(ban, use.get(), judged);
+            Optional<String> breach = breach(ban, use.get(), judged, cases);
             if (breach.isPresent()) {
                 judged.conclusion()
                         .overrule(
@@ -66,7 +72,8 @@ record BannedTechniqueCheck(ReferenceSolutionRunner solutions, ExtraMemoryMeter 
             Optional<BannedCodeScanner.Use> use =
                     new BannedCodeScanner(judged.submission(), judged.problem().signature()).find(ban);
             if (use.isPresent()
-                    && (ban != BannedTechnique.EXTRA_MEMORY || excess(judged).isPresent())) {
+                    && (ban != BannedTechnique.EXTRA_MEMORY
+                            || excess(judged, judged.cases()).isPresent())) {
                 String does = switch (ban) {
                     case CHANGING_INPUT -> "modifies the input";
                     case EXTRA_MEMORY -> "allocates memory that grows with the input";
@@ -93,7 +100,8 @@ record BannedTechniqueCheck(ReferenceSolutionRunner solutions, ExtraMemoryMeter 
         };
     }
 
-    private Optional<String> breach(BannedTechnique ban, BannedCodeScanner.Use use, VerdictExplainer.JudgedRun judged)
+    private Optional<String> breach(
+            BannedTechnique ban, BannedCodeScanner.Use use, VerdictExplainer.JudgedRun judged, List<TestCase> cases)
             throws IOException, InterruptedException, BrokenPackageException {
         String uses = "line " + use.line() + " uses " + use.code() + ", and the problem ";
         return switch (ban) {
@@ -106,7 +114,7 @@ record BannedTechniqueCheck(ReferenceSolutionRunner solutions, ExtraMemoryMeter 
             case CHANGING_INPUT ->
                 Optional.of("line " + use.line() + " modifies the input, and the problem doesn't allow that");
             case EXTRA_MEMORY ->
-                excess(judged)
+                excess(judged, cases)
                         .map(excess -> String.format(
                                 Locale.ROOT,
                                 "the code allocates %,d KiB of extra memory for n=%,d,"
@@ -118,10 +126,9 @@ record BannedTechniqueCheck(ReferenceSolutionRunner solutions, ExtraMemoryMeter 
         };
     }
 
-    private Optional<ExtraMemoryMeter.Excess> excess(VerdictExplainer.JudgedRun judged)
+    private Optional<ExtraMemoryMeter.Excess> excess(VerdictExplainer.JudgedRun judged, List<TestCase> cases)
             throws IOException, InterruptedException, BrokenPackageException {
         Problem problem = judged.problem();
-        List<TestCase> cases = judged.cases();
         if (cases.stream().noneMatch(TestCase::isSized)) {
             return Optional.empty();
         }

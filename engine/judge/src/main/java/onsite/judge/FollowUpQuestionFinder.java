@@ -79,6 +79,9 @@ record FollowUpQuestionFinder(
                 .toList();
         Tried tried = tryOn(known, smallFirst, cpuLimit);
         if (tried.verdict() != Verdict.ACCEPTED) {
+            if (mayReject(known) && breaksBan(known, tried.run())) {
+                return Asked.nothing(known);
+            }
             Tried worst = hiddenSlowness(known, tried, cpuLimit).orElse(tried);
             return new Asked(known, Optional.of(worst.run()), worst.growth(), Optional.empty());
         }
@@ -95,6 +98,18 @@ record FollowUpQuestionFinder(
     static boolean mayReject(JudgedRun known) {
         return known.cases().stream().allMatch(test -> test.size() < WEIGHABLE_SIZE_MIN)
                 && BannedTechniqueCheck.mayUseBannedMemory(known);
+    }
+
+    /// Weighs the code on the sizes below the one that failed. Otherwise a slow copy would be accepted, and a fast one
+    /// rejected.
+    private boolean breaksBan(JudgedRun known, JudgedRun broken)
+            throws IOException, InterruptedException, BrokenPackageException {
+        TestCase failed = failed(broken);
+        Stream<TestCase> smaller =
+                broken.cases().stream().filter(test -> !failed.isSized() || test.size() < failed.size());
+        banEnforcer.enforce(
+                known, Stream.concat(known.cases().stream(), smaller).toList());
+        return known.conclusion().verdict() != Verdict.ACCEPTED;
     }
 
     /// @param growth if that had to be measured

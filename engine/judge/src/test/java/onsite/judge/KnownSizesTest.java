@@ -12,6 +12,8 @@ import onsite.exercise.TestScope;
 import onsite.exercise.Verdict;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Only the ranges and sizes of the known task decide a verdict.
 @Tag("long")
@@ -76,6 +78,23 @@ class KnownSizesTest {
                 """);
 
         assertThat(judgement.verdict()).isEqualTo(Verdict.MEMORY_LIMIT_EXCEEDED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"while len(matrix) == 400: pass", "assert len(matrix) < 400"})
+    void copyBreaksTheBanEvenIfItFailsTheLargestFollowUp(String failure) throws InterruptedException {
+        Judgement judgement = judge("rotate-image", """
+                class Solution:
+                    def rotate(self, matrix):
+                        %s
+                        copy = [list(row) for row in matrix]
+                        for i in range(len(copy)):
+                            for j in range(len(copy)):
+                                matrix[j][~i] = copy[i][j]
+                """.formatted(failure));
+
+        assertThat(judgement.verdict()).isEqualTo(Verdict.MEMORY_LIMIT_EXCEEDED);
+        assertThat(judgement.followUp()).isEmpty();
     }
 
     private static FollowUp followUp(String slug, String python) throws InterruptedException {

@@ -1,4 +1,4 @@
-# Follow-up: removes each pixel from the front of a list, which moves all the others: n² steps.
+# Too much memory: copies all pixels into a list. It is also too slow for the largest follow-up.
 class Solution:
     def rotate(self, matrix: list[list[int]]) -> None:
         pixels = [pixel for row in matrix for pixel in row]
