@@ -1,4 +1,8 @@
 # Too slow: looks through all intervals that are left for each combined interval: n² steps.
+def overlaps(window: list[int], start: int, end: int) -> bool:
+    return max(window[0], start) <= min(window[1], end)
+
+
 class Solution:
     def merge(self, intervals: list[list[int]]) -> list[list[int]]:
         merged = []
@@ -8,8 +12,8 @@ class Solution:
             count = -1
             while count != len(left):
                 count = len(left)
-                apart = [window for window in left if window[0] > end or window[1] < start]
-                joined = [window for window in left if window[0] <= end and window[1] >= start]
+                apart = [window for window in left if not overlaps(window, start, end)]
+                joined = [window for window in left if overlaps(window, start, end)]
                 start = min([start] + [window[0] for window in joined])
                 end = max([end] + [window[1] for window in joined])
                 left = apart
