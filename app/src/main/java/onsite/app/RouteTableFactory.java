@@ -174,9 +174,9 @@ record RouteTableFactory(
                 store,
                 deployment::person,
                 practice,
-                person -> next.of(person)
+                person -> store.reusingStamps(() -> next.of(person)
                         .steps(deployment.homework(
-                                store, person, practice.of(person).exercises())),
+                                store, person, practice.of(person).exercises()))),
                 person -> sessions.of(person).ownRooms(),
                 new RoundPanels(mocksOf, adviceOf),
                 new ExerciseSearch(),

@@ -117,6 +117,14 @@ public record AppContext(
         return context -> handler.handle(user(context), context);
     }
 
+    /// [#withUser] for a page that looks up the user's progress in many exercises. See [Store#reusingStamps].
+    public Handler overview(UserHandler handler) {
+        return context -> store.reusingStamps(() -> {
+            handler.handle(user(context), context);
+            return true;
+        });
+    }
+
     /// Adds the self-rating routes.
     ///
     /// @param path of the exercise's page

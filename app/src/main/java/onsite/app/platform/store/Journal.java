@@ -156,7 +156,7 @@ public final class Journal {
 
     /// The sequence number of this person's newest entry, from any process. A key for a [SingleEntryCache].
     public long newest() {
-        return store.cache().get(person, "entries", () -> store.number(NEWEST, person.n()));
+        return store.cache().stamp(person, "entries", () -> store.number(NEWEST, person.n()));
     }
 
     /// Runs `changes` in one transaction, which may only write this person's data.

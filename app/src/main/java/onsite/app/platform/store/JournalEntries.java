@@ -165,7 +165,7 @@ public final class JournalEntries<T> {
         String ofKind = "select max(n) as n from entries where person = ? and kind = ?";
         String query = "select coalesce(max(n), 0) from (" + ofKind + " union all " + ofKind + ") newest";
         return store.cache()
-                .get(
+                .stamp(
                         person,
                         kind,
                         () -> store.number(

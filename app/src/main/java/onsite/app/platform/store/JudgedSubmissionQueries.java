@@ -43,7 +43,7 @@ public final class JudgedSubmissionQueries {
 
     /// A number that grows with each of this person's verdicts, and again with its explanation.
     public long judgements() {
-        return store.cache().get(person, "judgements", this::countJudgements);
+        return store.cache().stamp(person, "judgements", this::countJudgements);
     }
 
     private long countJudgements() {

@@ -5,12 +5,14 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /// Caches each person's query results until the next commit. Thread-safe.
 final class QueryCache {
     private final Supplier<OptionalLong> commits;
     private final BooleanSupplier isWriting;
+    private final ScopedValue<KnownStamps> known = ScopedValue.newInstance();
     private final RecentPeopleCache<Map<Object, SingleEntryCache<Object>>> memos =
             new RecentPeopleCache<>(_ -> new ConcurrentHashMap<>());
 
@@ -21,13 +23,32 @@ final class QueryCache {
         this.isWriting = isWriting;
     }
 
-    /// @param name the cache key; the same key always goes with the same type
-    <T> T get(PersonId person, Object name, Supplier<T> query) {
-        return get(person, name, Object::new, query);
+    /// Runs a cheap query whose value changes whenever some other result may.
+    ///
+    /// @param name the cache key
+    long stamp(PersonId person, Object name, LongSupplier query) {
+        if (known.isBound() && commits.get().isEmpty() && !isWriting.getAsBoolean()) {
+            return known.get().get(List.of(person, name), query);
+        }
+        return get(person, name, Object::new, query::getAsLong);
+    }
+
+    <T, X extends Throwable> T reusingStamps(ScopedValue.CallableOp<T, X> work) throws X {
+        return known.isBound()
+                ? work.call()
+                : ScopedValue.where(known, new KnownStamps()).call(work);
+    }
+
+    /// Call this before every use of the database.
+    void expireStamps() {
+        if (known.isBound()) {
+            known.get().expire();
+        }
     }
 
     /// Keeps the result beyond a commit, if the stamp is still the same then.
     ///
+    /// @param name the cache key; the same key always goes with the same type
     /// @param stamp a cheap query whose value changes whenever the result may
     @SuppressWarnings("unchecked")
     <T> T get(PersonId person, Object name, Supplier<Object> stamp, Supplier<T> query) {

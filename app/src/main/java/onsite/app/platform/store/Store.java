@@ -159,6 +159,12 @@ public final class Store implements AutoCloseable {
         return cache;
     }
 
+    /// Runs work that reads the same cached results many times, without asking PostgreSQL each time whether they're
+    /// current. It may not see what others write meanwhile, so it must not wait for that.
+    public <T, X extends Throwable> T reusingStamps(ScopedValue.CallableOp<T, X> work) throws X {
+        return cache.reusingStamps(work);
+    }
+
     SerialTaskRunner imports() {
         return imports;
     }
@@ -272,6 +278,7 @@ public final class Store implements AutoCloseable {
 
     <T> T read(Function<Handle, T> query) {
         queries.incrementAndGet();
+        cache.expireStamps();
         outage.ifPresent(DatabaseCircuitBreaker::check);
         try {
             return jdbi.withHandle(query::apply);
@@ -282,6 +289,7 @@ public final class Store implements AutoCloseable {
 
     /// Runs queries on one snapshot of the database, unaffected by later writes.
     <T> T snapshot(Function<Handle, T> queries) {
+        cache.expireStamps();
         outage.ifPresent(DatabaseCircuitBreaker::check);
         try {
             return dialect.snapshot(jdbi, queries);
@@ -297,6 +305,7 @@ public final class Store implements AutoCloseable {
     /// @throws StoreUnusableException as [#check] does
     /// @throws IllegalStateException inside a transaction of another scope, which could deadlock
     <T> T write(WriteScope scope, Function<Handle, T> change) {
+        cache.expireStamps();
         try {
             Optional<WriteScope> outer = currentScope();
             if (outer.isEmpty()) {

@@ -31,7 +31,7 @@ public final class RoadmapPages implements Routes {
 
     @Override
     public void addTo(RoutesConfig routes) {
-        routes.get("/roadmap", app.withUser(this::show));
+        routes.get("/roadmap", app.overview(this::show));
     }
 
     private void show(UserContext user, Context context) {

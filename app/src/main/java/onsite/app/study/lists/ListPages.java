@@ -60,12 +60,22 @@ public final class ListPages implements Routes {
 
     @Override
     public void addTo(RoutesConfig routes) {
-        routes.get(PracticeArea.HOME, app.withUser(this::home));
-        routes.get(PracticeArea.HOME + "/{kind}", context -> list(context, context.pathParam("kind")));
-        routes.get(PracticeMenuPlacement.CODING.address(), context -> list(context, ExerciseId.PROBLEM));
-        routes.get(PracticeMenuPlacement.SYSTEMS.address(), context -> list(context, RunnableSystemListing.KIND));
-        routes.get(PracticeMenuPlacement.INCIDENTS.address(), context -> list(context, ExerciseRegistry.DRILL));
-        routes.get(PracticeMenuPlacement.QUESTIONS.address(), context -> list(context, ExerciseId.QUESTION));
+        routes.get(PracticeArea.HOME, app.overview(this::home));
+        routes.get(
+                PracticeArea.HOME + "/{kind}",
+                app.overview((user, context) -> list(user, context, context.pathParam("kind"))));
+        routes.get(
+                PracticeMenuPlacement.CODING.address(),
+                app.overview((user, context) -> list(user, context, ExerciseId.PROBLEM)));
+        routes.get(
+                PracticeMenuPlacement.SYSTEMS.address(),
+                app.overview((user, context) -> list(user, context, RunnableSystemListing.KIND)));
+        routes.get(
+                PracticeMenuPlacement.INCIDENTS.address(),
+                app.overview((user, context) -> list(user, context, ExerciseRegistry.DRILL)));
+        routes.get(
+                PracticeMenuPlacement.QUESTIONS.address(),
+                app.overview((user, context) -> list(user, context, ExerciseId.QUESTION)));
         routes.get(ProblemQuery.RANDOM, this::random);
     }
 
@@ -99,8 +109,7 @@ public final class ListPages implements Routes {
                 .findFirst();
     }
 
-    private void list(Context context, String kind) {
-        UserContext user = app.user(context);
+    private void list(UserContext user, Context context, String kind) {
         PracticeArea area = PracticeArea.all(user.exercises()).stream()
                 .filter(each -> each.kinds().contains(kind))
                 .findFirst()

@@ -30,7 +30,7 @@ public record PlanPages(AppContext app, PerPersonCache<StudyPlanService> plans, 
 
     @Override
     public void addTo(RoutesConfig routes) {
-        routes.get(PATH, context -> show(app.user(context), context, CustomExerciseForm.empty()));
+        routes.get(PATH, app.overview((user, context) -> show(user, context, CustomExerciseForm.empty())));
         routes.post(PATH, app.withUser(this::set));
         routes.post(PATH + "/interview", app.withUser(this::planForInterview));
         routes.post(PATH + "/interviews", app.withUser(this::addInterview));

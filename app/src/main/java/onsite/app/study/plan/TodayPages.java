@@ -77,7 +77,7 @@ public final class TodayPages implements Routes {
 
     @Override
     public void addTo(RoutesConfig routes) {
-        routes.get(PATH, app.withUser(this::show));
+        routes.get(PATH, app.overview(this::show));
         routes.post(PATH + "/another", context -> change(context, TodaysList::pickAnother));
         routes.post(PATH + "/finished", context -> change(context, TodaysList::finishNext));
     }

@@ -44,7 +44,7 @@ public record ProgressPages(AppContext app, PerPersonCache<InterviewLoopReadines
 
     @Override
     public void addTo(RoutesConfig routes) {
-        routes.get("/progress", app.withUser(this::show));
+        routes.get("/progress", app.overview(this::show));
     }
 
     private void show(UserContext user, Context context) {

@@ -28,6 +28,8 @@ import onsite.exercise.TestScope;
 import onsite.exercise.Verdict;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Assignments, and what the teacher learns about them.
 @Tag("slow")
@@ -380,6 +382,18 @@ class TeachingTest extends TeachingFixture {
         assign("plan", Map.of("hours", "2"));
         assign("loop", Map.of("company", "startups", "seed", "7"));
         assertThat(queriesWithMore(1)).isEqualTo(queriesWithMore(30));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/today", "/problems", "/questions", "/roadmap", "/problems/two-sum"})
+    void aPageDoesNotQueryForEachExercise(String path) throws Exception {
+        ApiClient ada = group.signedIn("Ada");
+        ada.get(path);
+        submit("Ada", "two-sum", Verdict.ACCEPTED);
+
+        long before = store.queries();
+        assertThat(ada.get(path).statusCode()).isEqualTo(200);
+        assertThat(store.queries() - before).isLessThan(150);
     }
 
     private long queriesWithMore(int people) throws Exception {
