@@ -80,7 +80,7 @@ public final class Bench {
         if (options.other().isEmpty()) {
             System.err.println("Add against=CHECKOUT for the bars that need another build.");
         }
-        if (benchmark.hasFailures()) {
+        if (benchmark.hasOwnFailures()) {
             return 1;
         }
         Path page = root.resolve("bench/results/speed.md");
@@ -90,7 +90,7 @@ public final class Bench {
         if (options.fillsPeerTables()) {
             write(page, "bench/run peer=", throughput);
         }
-        return 0;
+        return benchmark.hasFailures() ? 1 : 0;
     }
 
     /// Measures an import, pages and crashes with ten times the usual data.

@@ -18,6 +18,7 @@ final class BenchResults {
     private final Map<String, ResultRow> rows = new LinkedHashMap<>();
     private final Set<String> otherFailures = new LinkedHashSet<>();
     private boolean failed;
+    private boolean ownFailed;
 
     @FunctionalInterface
     interface Step {
@@ -48,6 +49,7 @@ final class BenchResults {
             throw e;
         } catch (Exception e) {
             failed = true;
+            ownFailed |= build.isOwn();
             System.err.println(build.name() + " failed: " + e);
             String why = reason(e);
             Stream.of(affected).forEach(row -> row.fail(build, why));
@@ -68,6 +70,10 @@ final class BenchResults {
 
     boolean hasFailures() {
         return failed;
+    }
+
+    boolean hasOwnFailures() {
+        return ownFailed;
     }
 
     /// A table in Markdown, followed by the failures that no row shows.

@@ -120,6 +120,10 @@ final class BuildComparisonBench {
         return results.hasFailures();
     }
 
+    boolean hasOwnFailures() {
+        return results.hasOwnFailures();
+    }
+
     /// Empty if the run has none of its rows.
     String latencyReport() throws IOException {
         return report("", goal -> !goal.isThroughput());
