@@ -1,11 +1,11 @@
 package onsite.judge;
 
+import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import onsite.exercise.ComplexityClass;
 import onsite.exercise.Judgement.MeasuredComplexity;
 import onsite.exercise.Language;
@@ -35,6 +35,10 @@ record QuadraticTimeCheck(VerdictExplainer explainer) {
     /// The minimum slowdown per element from the previous size. In quadratic code, it's 2.
     private static final double SLOWDOWN_MIN = 1.4;
 
+    /// Up to this time per element, cache misses can make a balanced tree's largest sizes look quadratic. So the
+    /// smallest size has to fit, too.
+    private static final long CACHE_MICROS_MAX = 3;
+
     private static final Pattern SHIFTS = Pattern.compile(
             "\\.(?:insert|add)\\(\\s*0\\s*,|\\.(?:remove|deleteCharAt)\\(\\s*0\\s*\\)"
                     + "|\\bcopyOfRange\\(|\\.(?:shift|unshift|splice|slice)\\("
@@ -54,7 +58,7 @@ record QuadraticTimeCheck(VerdictExplainer explainer) {
     /// @param allowed the worst accepted complexity on these tests
     /// @return the measured complexity, if the submission was rejected for it
     Optional<MeasuredComplexity> reject(VerdictExplainer.JudgedRun judged, ComplexityClass allowed)
-            throws InterruptedException {
+            throws IOException, InterruptedException {
         if (judged.conclusion().verdict() != Verdict.ACCEPTED
                 || judged.submission().language() == Language.PYTHON
                 || allowed.compareTo(ComplexityClass.QUADRATIC) >= 0) {
@@ -62,7 +66,8 @@ record QuadraticTimeCheck(VerdictExplainer explainer) {
         }
         List<TestCase> cases = judged.cases();
         List<RunLog.Outcome> outcomes = judged.log().outcomes();
-        long microsMin = judged.problem().limits().cpuMin().toNanos() / 1_000 / LIMIT_PART;
+        long limitMicros = judged.problem().limits().cpuMin().toNanos() / 1_000;
+        long microsMin = limitMicros / LIMIT_PART;
         Optional<Integer> slowest = IntStream.range(0, outcomes.size())
                 .filter(i -> cases.get(i).isSized() && cases.get(i).size() >= SIZE_MIN)
                 .filter(i -> outcomes.get(i).cpuMicros() >= microsMin)
@@ -77,10 +82,11 @@ record QuadraticTimeCheck(VerdictExplainer explainer) {
             return Optional.empty();
         }
         long micros = outcomes.get(slowest.get()).cpuMicros();
-        Optional<MeasuredComplexity> growth = explainer
-                .growthOfSlow(judged, test)
-                .map(each -> TimedOutComplexityMeter.with(each, test.size(), micros))
-                .flatMap(QuadraticTimeCheck::ifQuadratic);
+        Optional<MeasuredComplexity> smaller = explainer.growthOfSlow(judged, test);
+        Optional<MeasuredComplexity> growth = smaller.flatMap(each -> ifQuadratic(each, test.size(), micros));
+        if (growth.isPresent() && micros < limitMicros / 2) {
+            growth = ifQuadratic(smaller.orElseThrow(), test.size(), Math.min(micros, fastestRerun(judged, test)));
+        }
         growth.ifPresent(each -> judged.conclusion()
                 .tooSlow(slowest.get(), test, VerdictExplainer.describeGrowth(judged.problem(), each, test)));
         return growth;
@@ -110,11 +116,28 @@ record QuadraticTimeCheck(VerdictExplainer explainer) {
                         > SLOWDOWN_MIN * outcomes.get(index - 1).cpuMicros() / before.size();
     }
 
+    /// The smaller sizes count with their best run, so one run that a busy machine slowed down would look like growth.
+    private static long fastestRerun(VerdictExplainer.JudgedRun judged, TestCase test)
+            throws IOException, InterruptedException {
+        return judged.repetition().run(List.of(test, test)).outcomes().stream()
+                .filter(RunLog.Answered.class::isInstance)
+                .mapToLong(RunLog.Outcome::cpuMicros)
+                .min()
+                .orElse(Long.MAX_VALUE);
+    }
+
     /// The growth over the sizes at which it's clearly quadratic, if there are enough of them.
-    static Optional<MeasuredComplexity> ifQuadratic(MeasuredComplexity growth) {
-        return Stream.of(growth, TimedOutComplexityMeter.withoutSmallest(growth))
-                .filter(QuadraticTimeCheck::isQuadratic)
-                .findFirst();
+    ///
+    /// @param micros the time at the largest size
+    static Optional<MeasuredComplexity> ifQuadratic(MeasuredComplexity smaller, int size, long micros) {
+        MeasuredComplexity growth = TimedOutComplexityMeter.with(smaller, size, micros);
+        if (isQuadratic(growth)) {
+            return Optional.of(growth);
+        }
+        if (micros < CACHE_MICROS_MAX * size) {
+            return Optional.empty();
+        }
+        return Optional.of(TimedOutComplexityMeter.withoutSmallest(growth)).filter(QuadraticTimeCheck::isQuadratic);
     }
 
     static boolean isQuadratic(MeasuredComplexity growth) {

@@ -42,16 +42,20 @@ class QuadraticTimeCheckTest {
     @CsvSource({
         "2900 5353 17171 62427 927157, true", // a linear part and a quadratic one
         "3000 6000 12000 24000 900000, false", // linear, with one long garbage collection
+        "800 1600 5000 17000 215000, false", // a balanced tree on a busy machine
         "3000 6000 17000 50000 420000, false" // linear, with more and more cache misses
     })
     void theSmallestSizeDoesNotHideQuadraticGrowth(String times, boolean rejected) {
         var sizes = List.of(3_125, 6_250, 12_500, 25_000, 100_000).iterator();
         var growth = new MeasuredComplexity(ComplexityClass.LINEAR, Optional.empty(), 0, List.of());
-        for (String micros : times.split(" ", -1)) {
-            growth = TimedOutComplexityMeter.with(growth, sizes.next(), Long.parseLong(micros));
+        long micros = 0;
+        for (String each : times.split(" ", -1)) {
+            micros = Long.parseLong(each);
+            growth = TimedOutComplexityMeter.with(growth, sizes.next(), micros);
         }
 
         assertThat(QuadraticTimeCheck.isQuadratic(growth)).isFalse();
-        assertThat(QuadraticTimeCheck.ifQuadratic(growth).isPresent()).isEqualTo(rejected);
+        assertThat(QuadraticTimeCheck.ifQuadratic(growth, 100_000, micros).isPresent())
+                .isEqualTo(rejected);
     }
 }
