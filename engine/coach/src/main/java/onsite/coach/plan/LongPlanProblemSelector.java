@@ -69,13 +69,19 @@ final class LongPlanProblemSelector {
                 .thenComparing(each -> !essential.contains(each.id()))
                 .thenComparing(each -> catalog.seldom().contains(each.id()))
                 .thenComparingDouble(each -> scores.getOrDefault(each.id(), 0.0)));
-        take(open.stream().filter(this::isListed), counts);
+        take(open.stream().filter(this::isAddedToList), counts);
+        take(open.stream().filter(each -> isListed(each) && !isAddedToList(each)), counts);
         take(open.stream().filter(each -> !isListed(each) && selector.isReportedMost(each)), counts);
         take(open.stream().filter(each -> !isListed(each) && !selector.isReportedMost(each)), counts);
     }
 
     private boolean isListed(ExerciseInfo problem) {
-        return catalog.list().contains(problem.id());
+        return catalog.list().contains(problem.id()) || isAddedToList(problem);
+    }
+
+    /// The candidate's exercises from other sites would never get their turn behind a long list.
+    private boolean isAddedToList(ExerciseInfo problem) {
+        return !catalog.list().isEmpty() && problem.id().is(ExerciseId.OWN);
     }
 
     /// Appends the problems, always picking from the difficulty that is furthest behind its share.
