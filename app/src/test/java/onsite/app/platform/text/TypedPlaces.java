@@ -350,7 +350,10 @@ final class TypedPlaces implements AutoCloseable {
 
     private String target() {
         var target = store.journal().entries(JournalEntryKind.TARGET).only().orElseThrow();
-        return target.date() + " " + target.minutesADay();
+        var interviews = application("Meta").now().dates().stream()
+                .map(each -> each.date())
+                .toList();
+        return interviews + " " + target.minutesADay();
     }
 
     private Place csv(String columns, String before, boolean isFile) {
