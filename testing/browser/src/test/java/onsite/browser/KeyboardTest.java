@@ -149,6 +149,7 @@ final class KeyboardTest {
     void aRatingIsConfirmedWhereTheKeyboardIs(Stage stage) {
         try (Visit visit = stage.visit()) {
             Page page = visit.open("/questions/made-a-mistake").page();
+            page.getByLabel("Minutes spent").fill("20");
             page.locator(".grades button").nth(2).press("Enter");
             assertThat(page.locator("#state")).isFocused();
             visit.button("Undo").click();
