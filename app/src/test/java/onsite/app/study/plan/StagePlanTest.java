@@ -118,6 +118,15 @@ class StagePlanTest {
     }
 
     @Test
+    void monthsBeforeAScreenHaveOnlyAFewStories() {
+        add("amazon", SCREEN, 68, 480);
+
+        assertThat(only(StudySession.Kind.NEW, plan().sessions()))
+                .filteredOn(each -> each.round() == RoundType.BEHAVIORAL)
+                .hasSizeBetween(1, 6);
+    }
+
+    @Test
     void aLaterInterviewDoesNotDisplaceTheListForTheNextOne() {
         add("meta", SCREEN, 5, 120);
         add("amazon", Optional.of(LoopPhase.ASSESSMENT), 10, 120);
