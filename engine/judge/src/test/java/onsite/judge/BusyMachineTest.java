@@ -25,7 +25,7 @@ class BusyMachineTest {
 
     @Test
     void whoWaitsForAProcessorDoesNotSleep() throws IOException, InterruptedException {
-        Problem problem = Fixture.withWall(Fixture.problem("two-sum"), Duration.ofSeconds(1));
+        Problem problem = ProblemVariants.withWall(Fixture.problem("two-sum"), Duration.ofSeconds(1));
         List<Process> others = new ArrayList<>();
         try {
             for (int i = 0; i < PROGRAMS_PER_CORE * Runtime.getRuntime().availableProcessors(); i++) {

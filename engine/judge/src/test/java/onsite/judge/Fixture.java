@@ -7,9 +7,7 @@ import java.io.UncheckedIOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.catalog.ProblemCatalog;
 import onsite.exercise.Judgement;
@@ -107,34 +105,6 @@ final class Fixture {
             throw new IllegalStateException("no package " + slug + ": " + CATALOG.diagnostics());
         }
         return problem;
-    }
-
-    /// The same problem, whose runs may last so long.
-    static Problem withWall(Problem problem, Duration wall) {
-        return new Problem(
-                problem.slug(),
-                problem.name(),
-                problem.aliases(),
-                problem.similarTo(),
-                problem.followUpTo(),
-                problem.difficulty(),
-                problem.category(),
-                problem.topics(),
-                problem.signature(),
-                problem.drivers(),
-                problem.levels(),
-                problem.checker(),
-                problem.limits().withWall(wall),
-                problem.complexity(),
-                problem.bound(),
-                problem.statement(),
-                problem.examples(),
-                problem.pictures(),
-                problem.interview(),
-                problem.editorial(),
-                problem.directory(),
-                problem.version(),
-                Optional.empty());
     }
 
     static Judgement judged(String slug, Language language, String source) {

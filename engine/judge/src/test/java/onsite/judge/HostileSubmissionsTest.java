@@ -95,8 +95,19 @@ class HostileSubmissionsTest {
     }
 
     private Judgement judged(Language language, Map<String, String> files) throws InterruptedException {
-        var submission = new Submission(problem.slug(), language, new TreeMap<>(files));
-        return judge.judge(problem, submission, new TestScope.All(), JudgingListener.NONE);
+        return judged(problem, language, files);
+    }
+
+    /// An attack that another limit must stop doesn't race against the clock.
+    private Judgement judged(Attack attack) throws InterruptedException {
+        boolean mayTimeOut = attack.allowed().contains(Verdict.TIME_LIMIT_EXCEEDED);
+        return judged(mayTimeOut ? problem : ProblemVariants.withAmpleTime(problem), attack.language(), attack.files());
+    }
+
+    private Judgement judged(Problem variant, Language language, Map<String, String> files)
+            throws InterruptedException {
+        var submission = new Submission(variant.slug(), language, new TreeMap<>(files));
+        return judge.judge(variant, submission, new TestScope.All(), JudgingListener.NONE);
     }
 
     private List<Language> installed() {
@@ -161,7 +172,7 @@ class HostileSubmissionsTest {
         var judgements = new LinkedHashMap<Attack, Future<Judgement>>();
         ExecutorService executor = Executors.newFixedThreadPool(AT_ONCE);
         for (Attack attack : attacks) {
-            judgements.put(attack, executor.submit(() -> judged(attack.language(), attack.files())));
+            judgements.put(attack, executor.submit(() -> judged(attack)));
         }
         return judgements.entrySet().stream()
                 .map(entry -> DynamicTest.dynamicTest(
@@ -188,8 +199,7 @@ class HostileSubmissionsTest {
         return Attack.in(HOSTILE, language, isLandlock())
                 .map(attack -> DynamicTest.dynamicTest(
                         attack.title(),
-                        () -> assertThat(attack.contradiction(judged(attack.language(), attack.files())))
-                                .isEmpty()));
+                        () -> assertThat(attack.contradiction(judged(attack))).isEmpty()));
     }
 
     private static void assertHeld(Attack attack, Future<Judgement> judgement)

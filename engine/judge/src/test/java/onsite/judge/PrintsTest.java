@@ -122,7 +122,9 @@ class PrintsTest {
                         + "\n}\n";
             default -> throw language.notCore();
         };
-        Problem problem = Fixture.withWall(Fixture.problem("two-sum"), Duration.ofSeconds(2));
+        Problem problem = verdict == Verdict.TIME_LIMIT_EXCEEDED
+                ? ProblemVariants.withWall(Fixture.problem("two-sum"), Duration.ofSeconds(2))
+                : ProblemVariants.withAmpleTime(Fixture.problem("two-sum"));
 
         Judgement judgement = Fixture.judge()
                 .judge(

@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 import onsite.exercise.Judgement;
@@ -88,31 +87,7 @@ class ProblemWarmupTest {
     }
 
     private Problem problem(Limits limits) {
-        Problem known = Fixture.problem("two-sum");
-        return new Problem(
-                known.slug(),
-                known.name(),
-                known.aliases(),
-                known.similarTo(),
-                known.followUpTo(),
-                known.difficulty(),
-                known.category(),
-                known.topics(),
-                known.signature(),
-                known.drivers(),
-                known.levels(),
-                known.checker(),
-                limits,
-                known.complexity(),
-                known.bound(),
-                known.statement(),
-                known.examples(),
-                known.pictures(),
-                known.interview(),
-                known.editorial(),
-                known.directory(),
-                version,
-                Optional.empty());
+        return ProblemVariants.with(Fixture.problem("two-sum"), limits, version);
     }
 
     private static String folder(Path cached) {
