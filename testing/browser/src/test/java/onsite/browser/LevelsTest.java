@@ -36,6 +36,7 @@ final class LevelsTest {
                 visit.submit().seeVerdict("Accepted");
                 page.getByText("Start level " + level).click();
                 assertThat(page.locator("#stages [aria-current]")).hasText("Level " + level);
+                assertThat(visit.editor()).isVisible(); // until then, no shortcut works
             }
             visit.submit().seeVerdict("Accepted");
             page.locator("#result").getByText("End the round").click();
