@@ -25,6 +25,7 @@ public final class Tests implements TestSuite {
         suite.random("short jumps", 40, r -> reachable(r, r.between(1, 15), 3));
         suite.random("longer jumps", 30, r -> reachable(r, r.between(10, 40), 8));
         suite.random("a few long jumps among short ones", 40, Tests::fewLong);
+        suite.random("long jumps in a short array", 40, r -> reachable(r, r.between(4, 12), 6));
         suite.scale("jumps of up to 1,000", sizesUpTo(10_000), (r, n) -> reachable(r, n, 1_000));
         suite.scale(
                 "long jumps that just fall short",
