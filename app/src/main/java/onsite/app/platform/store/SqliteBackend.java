@@ -11,6 +11,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
@@ -28,6 +29,7 @@ import org.sqlite.SQLiteOpenMode;
 /// survive a process crash.
 record SqliteBackend(Path file, Duration patience) implements DatabaseDialect {
     private static final int CONNECTIONS = 4;
+    private static final Duration CHECKPOINT_PAUSE = Duration.ofMillis(5);
 
     /// Unless this is off, the driver runs a second statement after every insertion.
     private static final String GENERATED_KEYS = "jdbc.get_generated_keys";
@@ -111,6 +113,31 @@ record SqliteBackend(Path file, Duration patience) implements DatabaseDialect {
             vacuum.setString(1, target.toString());
             vacuum.execute();
         }
+    }
+
+    /// See [Store#scrub]. Empties the WAL even if there's no space to rewrite the file.
+    void scrub(Connection connection) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            try {
+                statement.execute("vacuum");
+            } finally {
+                emptyWal(statement);
+            }
+        }
+    }
+
+    /// A checkpoint waits for readers and writers, but gives up at once if another checkpoint is running.
+    private void emptyWal(Statement statement) throws SQLException {
+        long deadline = System.nanoTime() + patience.toNanos();
+        do {
+            try (ResultSet result = statement.executeQuery("pragma wal_checkpoint(truncate)")) {
+                if (result.next() && !result.getBoolean("busy")) {
+                    return;
+                }
+            }
+            LockSupport.parkNanos(CHECKPOINT_PAUSE.toNanos());
+        } while (System.nanoTime() - deadline < 0);
+        throw new SQLException("another connection is still using the WAL");
     }
 
     /// Runs an integrity check, which reads every page.

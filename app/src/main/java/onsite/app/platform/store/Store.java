@@ -4,7 +4,6 @@ import com.zaxxer.hikari.HikariDataSource;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -107,23 +106,21 @@ public final class Store implements AutoCloseable {
     }
 
     /// Rewrites a SQLite file and empties its WAL, so that neither keeps bytes of deleted rows. `secure_delete`
-    /// can miss the copies that a page split leaves behind. If the disk is full or another program is busy, this
+    /// can miss the copies that a page split leaves behind. If the disk is full or another program stays busy, this
     /// logs a warning, and a later checkpoint empties the WAL.
     void scrub() {
-        if (isShared()) {
+        if (!(dialect instanceof SqliteBackend sqlite)) {
             return;
         }
-        for (String statement : List.of("vacuum", "pragma wal_checkpoint(truncate)")) {
-            var _ = locks.callLocked(GroupScope.EVERYTHING, () -> {
-                try (Connection connection = source.getConnection();
-                        Statement running = connection.createStatement()) {
-                    return running.execute(statement);
-                } catch (SQLException e) {
-                    log.warn("'{}' failed after an erasure: {}", statement, e.getMessage());
-                    return false;
-                }
-            });
-        }
+        var _ = locks.callLocked(GroupScope.EVERYTHING, () -> {
+            try (Connection connection = source.getConnection()) {
+                sqlite.scrub(connection);
+                return true;
+            } catch (SQLException e) {
+                log.warn("{} may still hold erased bytes: {}", sqlite.file(), e.getMessage());
+                return false;
+            }
+        });
     }
 
     /// Only SQLite has them.

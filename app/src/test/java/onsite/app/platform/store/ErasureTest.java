@@ -9,6 +9,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -17,6 +19,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
 import onsite.app.exercises.coding.Judgements;
 import onsite.app.platform.store.ApplicationStore.ImportedApplication;
 import onsite.career.application.Application;
@@ -169,6 +175,34 @@ class ErasureTest {
         assertThat(noteTexts(here)).hasSize(60);
         assertThat(journal.erasures().erase(Erasable.Type.NOTE, TWO_SUM.text(), NOW))
                 .isFalse();
+    }
+
+    @Test
+    void noBytesStayWhileAnotherProgramCheckpoints() throws Exception {
+        Path file = folder.resolve("there.db");
+        var done = new AtomicBoolean();
+        try (ExecutorService threads = Executors.newSingleThreadExecutor();
+                Connection other = SqliteBackend.connect(file, false);
+                Statement statement = other.createStatement()) {
+            Future<?> checkpoints = threads.submit(() -> {
+                while (!done.get()) {
+                    statement.execute("pragma wal_checkpoint(passive)");
+                    Thread.sleep(1);
+                }
+                return true;
+            });
+            try {
+                for (int i = 0; i < 30; i++) {
+                    note(there, SECRET, NOW);
+                    assertThat(there.journal().erasures().erase(Erasable.Type.NOTE, TWO_SUM.text(), NOW))
+                            .isTrue();
+                    assertThat(SqliteBackend.wal(file)).isEmptyFile();
+                }
+            } finally {
+                done.set(true);
+            }
+            checkpoints.get();
+        }
     }
 
     @Test
