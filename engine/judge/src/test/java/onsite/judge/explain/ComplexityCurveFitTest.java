@@ -14,6 +14,8 @@ import java.util.Set;
 import onsite.exercise.ComplexityClass;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Curves of a known class with noise: what a machine that others use too adds to a time.
 class ComplexityCurveFitTest {
@@ -86,6 +88,24 @@ class ComplexityCurveFitTest {
             assertThat(share(outcomes, Outcome.WRONG)).as("%s", growth).isZero();
             assertThat(share(outcomes, Outcome.RIGHT)).as("%s", growth).isGreaterThan(0.4);
         }
+    }
+
+    /// Recorded microseconds of a memoized Longest Common Subsequence in Python.
+    @ParameterizedTest
+    @CsvSource({"656,3544,15627,85943", "1105,4568,23528,120304", "1969,7960,37638,132851", "1098,5115,25393,163671"})
+    void memoizedRecursionIsQuadraticDespiteCacheMisses(long first, long second, long third, long fourth) {
+        List<ComplexitySample> times = List.of(
+                new ComplexitySample(45, first),
+                new ComplexitySample(90, second),
+                new ComplexitySample(180, third),
+                new ComplexitySample(360, fourth));
+
+        assertThat(ComplexityCurveFit.of(ComplexityClass.QUADRATIC, times, ComplexityCurveFit.Evidence.REPEATED)
+                        .measured())
+                .contains(ComplexityClass.QUADRATIC);
+        assertThat(ComplexityCurveFit.of(ComplexityClass.QUADRATIC, times, ComplexityCurveFit.Evidence.TOO_SLOW)
+                        .measured())
+                .contains(ComplexityClass.QUADRATIC);
     }
 
     @Tag("long")
