@@ -3,6 +3,7 @@ package onsite.app.interview.advice;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import onsite.app.interview.mock.MockUserContext;
@@ -18,6 +19,7 @@ import onsite.app.platform.modelclient.ModelAccess;
 import onsite.app.platform.modelclient.ModelJob;
 import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.rounds.RoundState;
+import onsite.app.platform.store.Journal;
 import onsite.app.platform.store.JournalEntryKind;
 import onsite.app.platform.web.Html;
 import onsite.coach.loop.InterviewSkillArea;
@@ -171,6 +173,7 @@ public record AdviceService(ServerReader reader, List<RoomAnswerSource> rooms) {
     /// A model that can't grade doesn't get to advise, either.
     private String coach(MockUserContext mock, RoundState round, LanguageModelClient model) {
         String name = model.server().model();
+        long erasure = mock.user().journal().erasures().newest();
         try {
             if (mock.app()
                     .languageModels()
@@ -182,13 +185,28 @@ public record AdviceService(ServerReader reader, List<RoomAnswerSource> rooms) {
             Optional<Coaching> coaching = of(mock, round)
                     .coachingRequest()
                     .ask(model.reader().model(), new Reader(Reader.Delivery.SERVER, name));
-            coaching.ifPresent(it -> store(mock, round, it));
-            return coaching.isPresent()
+            if (coaching.isEmpty()) {
+                return name + " misquoted you or didn't follow the format, so Onsite left out its advice.";
+            }
+            return storeUnlessErasedSince(erasure, mock, round, coaching.get())
                     ? ""
-                    : name + " misquoted you or didn't follow the format, so Onsite left out its advice.";
+                    : "Onsite left out the advice, because it might repeat what you just erased.";
         } catch (Unavailable e) {
             return e.sentence();
         }
+    }
+
+    private static boolean storeUnlessErasedSince(
+            long erasure, MockUserContext mock, RoundState round, Coaching coaching) {
+        Journal journal = mock.user().journal();
+        var isStored = new AtomicBoolean();
+        journal.inTransaction(() -> {
+            if (journal.erasures().newest() == erasure) {
+                store(mock, round, coaching);
+                isStored.set(true);
+            }
+        });
+        return isStored.get();
     }
 
     static void store(MockUserContext mock, RoundState round, Coaching coaching) {

@@ -14,6 +14,10 @@ import onsite.app.TestGroup;
 import onsite.app.interview.reading.ScriptedReader;
 import onsite.app.interview.room.RoundClient;
 import onsite.app.platform.modelclient.ChatServer;
+import onsite.app.platform.store.Erasable;
+import onsite.app.platform.store.ExerciseNote;
+import onsite.app.platform.store.Journal;
+import onsite.app.platform.store.JournalEntryKind;
 import onsite.app.platform.store.Role;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
@@ -135,6 +139,29 @@ class AutomaticFeedbackTest {
             assertThat(settled(rounds, round).select("#feedback-error, #withheld"))
                     .hasSize(2);
             assertThat(model.requests()).hasSize(1);
+        }
+    }
+
+    @Test
+    void adviceThatWasBeingWrittenDuringAnErasureIsLeftOut() throws Exception {
+        try (Server server = server()) {
+            var rounds = new PracticeRounds(new ApiClient(server), clock);
+            connect(rounds);
+            agree(rounds, rounds.withStory("I moved our jobs to a queue."));
+            Journal journal = server.store().journal();
+            journal.entries(JournalEntryKind.NOTE)
+                    .put("problem:two-sum", new ExerciseNote("Hash it."), clock.instant());
+            model.behave(request -> {
+                if (request.text().contains("## The findings")) {
+                    journal.erasures().erase(Erasable.Type.NOTE, "problem:two-sum", clock.instant());
+                }
+                return answer(request);
+            });
+
+            Document debrief = settled(rounds, rounds.withStory(PracticeRounds.STORY + " It shipped in June."));
+
+            assertThat(debrief.select("#feedback-error").text()).contains("what you just erased");
+            assertThat(debrief.text()).doesNotContain("Claim your part");
         }
     }
 
