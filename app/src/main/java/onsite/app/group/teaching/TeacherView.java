@@ -13,6 +13,7 @@ import onsite.exercise.text.HumanFormat;
 /// @param group its name, or the chosen class's
 /// @param chosen the class that the page is about; empty for the whole group
 /// @param topic empty if nobody is stuck
+/// @param groupAssignments how many assignments for the whole group the chosen class has, too
 /// @param withdrawn the number of an assignment that was just withdrawn
 public record TeacherView(
         String group,
@@ -20,6 +21,7 @@ public record TeacherView(
         List<Classroom> classrooms,
         Optional<Topic> topic,
         List<Block> assignments,
+        long groupAssignments,
         int sharing,
         int members,
         Optional<Long> withdrawn) {

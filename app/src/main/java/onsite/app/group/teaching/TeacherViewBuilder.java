@@ -88,6 +88,9 @@ final class TeacherViewBuilder {
                     tallies.stream().map(tally -> row(tally, assigned)).toList()));
         }
         List<Member> students = chosen.map(enrollment::students).orElse(enrollment.students());
+        long groupAssignments = course.current().stream()
+                .filter(each -> chosen.isPresent() && each.classroom().isEmpty())
+                .count();
         return new TeacherView(
                 chosen.map(Classroom::name).orElse(group),
                 chosen,
@@ -97,6 +100,7 @@ final class TeacherViewBuilder {
                         .max(Comparator.comparingInt(tally -> tally.stuck().size()))
                         .map(this::topic),
                 blocks,
+                groupAssignments,
                 sharing(students).size(),
                 students.size(),
                 withdrawn);

@@ -1,11 +1,18 @@
 @import onsite.app.group.teaching.TeacherView
 @import onsite.app.platform.web.PageLayout
+@import onsite.exercise.text.HumanFormat
 @param PageLayout chrome
 @param TeacherView view
 @template.platform.web.layout(chrome = chrome, content = @`
 <div class="page beside teaching">
   @if(view.chosen().isPresent())
-  <header class="whole"><p class="trail"><a href="/teaching">Teaching</a></p><h1>${view.group()}</h1></header>
+  <header class="whole">
+    <p class="trail"><a href="/teaching">Teaching</a></p>
+    <h1>${view.group()}</h1>
+    @if(view.groupAssignments() > 0)
+    <p class="lead">This class also gets <a href="/teaching">${HumanFormat.count(view.groupAssignments(), "assignment")} for the whole group</a>.</p>
+    @endif
+  </header>
   @else
   <h1 class="unseen">Teaching</h1>
   @endif
@@ -32,7 +39,7 @@
   </section>
   @elseif(view.assignments().isEmpty())
   @template.platform.web.panel(
-      eyebrow = view.chosen().isPresent() ? "No assignments" : view.group(),
+      eyebrow = view.chosen().isPresent() ? "No assignments of its own" : view.group(),
       size = "whole",
       title = "Give your " + (view.chosen().isPresent() ? "class" : "group") + " something to do",
       text = "People see assignments on their Today page. If they agree, you see here where they get stuck.",

@@ -17,6 +17,18 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class ClassroomTest extends TeachingFixture {
     @Test
+    void itsPagePointsToTheWholeGroupsAssignments() throws Exception {
+        sharing("Ada");
+        String page = "/teaching?class=" + classOf("Monday", "Ada");
+        assertThat(text(teacher.get(page))).doesNotContain("also gets");
+
+        teacher.form("/teaching/list", Map.of("due", DUE, "exercise", "problem:trie"));
+
+        assertThat(text(teacher.get(page))).contains("This class also gets 1 assignment for the whole group");
+        assertThat(text(teacher.get("/teaching"))).doesNotContain("also gets");
+    }
+
+    @Test
     void onlyItsClassGetsAnAssignment() throws Exception {
         ApiClient ada = sharing("Ada");
         ApiClient ben = sharing("Ben");
