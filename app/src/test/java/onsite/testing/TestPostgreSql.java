@@ -46,12 +46,12 @@ public final class TestPostgreSql {
             if (isRoot()) { // which PostgreSQL refuses
                 run(false, "chown", "postgres", folder.toString());
             }
+            String data = folder.resolve("data").toString();
+            run(true, programs + "/initdb", "-D", data, "-U", "onsite", "-A", "trust", "-E", "UTF8", "--no-sync");
             int port;
             try (var free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
                 port = free.getLocalPort();
             }
-            String data = folder.resolve("data").toString();
-            run(true, programs + "/initdb", "-D", data, "-U", "onsite", "-A", "trust", "-E", "UTF8", "--no-sync");
             run(
                     true,
                     programs + "/pg_ctl",

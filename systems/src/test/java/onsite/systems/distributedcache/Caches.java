@@ -6,13 +6,12 @@ import java.net.Socket;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.stream.IntStream;
 import onsite.systems.blocks.redis.InlineCommandParser;
 import onsite.systems.blocks.redis.RespConnection;
 import onsite.systems.run.LaunchOptions;
 import onsite.systems.run.RunningSystem;
 import onsite.systems.run.SystemGuide;
+import onsite.systems.run.TestPorts;
 
 /// Starts real nodes for tests, and talks to them.
 public final class Caches {
@@ -27,15 +26,7 @@ public final class Caches {
     public static RunningSystem start(Path folder, int nodes) throws Exception {
         return RunningSystem.startOnFreePort(
                 SystemGuide.find("distributed-cache").orElseThrow(),
-                new LaunchOptions(freePorts(), nodes, folder, false, Map.of()));
-    }
-
-    /// Ports in a row, below those that the operating system gives to outgoing connections.
-    static int freePorts() {
-        return IntStream.iterate(ThreadLocalRandom.current().nextInt(31_000, 32_000), port -> port + NODES)
-                .filter(first -> IntStream.range(first, first + NODES).allMatch(RunningSystem::isFree))
-                .findFirst()
-                .orElseThrow();
+                new LaunchOptions(TestPorts.free(), nodes, folder, false, Map.of()));
     }
 
     static RespConnection connect(int port) throws IOException {

@@ -19,6 +19,7 @@ import onsite.systems.blocks.redis.Commands;
 import onsite.systems.blocks.redis.Reply;
 import onsite.systems.blocks.redis.RespConnection;
 import onsite.systems.run.RunningSystem;
+import onsite.systems.run.TestPorts;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
@@ -61,7 +62,7 @@ class RealRedisTest {
 
     @BeforeAll
     static void startRedis() throws IOException {
-        redisPort = Caches.freePorts();
+        redisPort = TestPorts.free();
         try {
             redis = new ProcessBuilder("redis-server", "--bind", "127.0.0.1", "--save", "", "--port", "" + redisPort)
                     .directory(folder.toFile())

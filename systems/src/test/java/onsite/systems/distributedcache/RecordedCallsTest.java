@@ -87,10 +87,10 @@ class RecordedCallsTest {
             return parts(expected).equals(parts(reply));
         }
         if (call.startsWith("TTL ") && expected.matches(":\\d+") && reply.matches(":\\d+")) {
-            // Time passes, and 1,500 ms round either way.
+            // Time passes.
             long recorded = Long.parseLong(expected.substring(1));
             long left = Long.parseLong(reply.substring(1));
-            return left <= Math.max(2, recorded) && left >= recorded / 2;
+            return left <= recorded && left >= recorded / 2;
         }
         return reply.matches(Pattern.quote(expected).replace("…", "\\E.*\\Q"));
     }

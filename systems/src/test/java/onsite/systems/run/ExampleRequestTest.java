@@ -2,7 +2,6 @@ package onsite.systems.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -30,10 +29,7 @@ class ExampleRequestTest {
     @ParameterizedTest
     @MethodSource("slugs")
     void theRequestGetsItsAnswerAndTheAddressOpens(String slug) throws Exception {
-        int port;
-        try (var free = new ServerSocket(0)) {
-            port = free.getLocalPort();
-        }
+        int port = TestPorts.free();
         SystemGuide guide = SystemGuide.find(slug).orElseThrow().on(port);
         ExampleRequest example = guide.example();
         String programs = example.command().split(" ")[0] + (slug.startsWith("video") ? " ffmpeg" : "");

@@ -17,22 +17,16 @@ import org.junit.jupiter.api.Timeout;
 class LoadBalancerTest {
     private static final InetAddress HERE = InetAddress.getLoopbackAddress();
 
-    static int freePort() throws IOException {
-        try (var socket = listen()) {
-            return socket.getLocalPort();
-        }
-    }
-
     private static ServerSocket listen() throws IOException {
         return new ServerSocket(0, 50, HERE);
     }
 
     @Test
     void takesTurnsAndSkipsServersThatAreDown() throws IOException {
-        int port = freePort();
+        int port = TestPorts.free();
         try (var first = listen();
                 var third = listen();
-                var _ = new LoadBalancer(port, List.of(first.getLocalPort(), freePort(), third.getLocalPort()))) {
+                var _ = new LoadBalancer(port, List.of(first.getLocalPort(), TestPorts.free(), third.getLocalPort()))) {
             for (ServerSocket expected : List.of(first, third, third, first)) {
                 try (var client = new Socket(HERE, port);
                         var server = expected.accept()) {
@@ -45,8 +39,8 @@ class LoadBalancerTest {
 
     @Test
     void hangsUpIfAllServersAreDownAndFreesItsPort() throws IOException {
-        int port = freePort();
-        try (var _ = new LoadBalancer(port, List.of(freePort(), freePort()));
+        int port = TestPorts.free();
+        try (var _ = new LoadBalancer(port, List.of(TestPorts.free(), TestPorts.free()));
                 var client = new Socket(HERE, port)) {
             assertThat(client.getInputStream().read()).isEqualTo(-1);
         }
@@ -58,7 +52,7 @@ class LoadBalancerTest {
     void slowReaderLosesNothingAndBlocksNobody() throws Exception {
         byte[] upload = new byte[24 << 20];
         new Random(1).nextBytes(upload);
-        int port = freePort();
+        int port = TestPorts.free();
         try (var threads = Executors.newSingleThreadExecutor();
                 var listener = listen();
                 var _ = new LoadBalancer(port, List.of(listener.getLocalPort()));

@@ -57,7 +57,7 @@ class WarmUpTest {
 
     @Test
     void firstClientFindsAWorkingSystemWithoutATraceOfTheWarmUp() throws Exception {
-        int port = LoadBalancerTest.freePort();
+        int port = TestPorts.free();
         var guide = SystemGuide.find("url-shortener").orElseThrow();
         var launch = new LaunchOptions(port, 2, folder, false, Map.of());
         try (var threads = Executors.newSingleThreadExecutor();

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
@@ -22,6 +21,7 @@ import java.util.concurrent.Executors;
 import onsite.systems.run.LaunchOptions;
 import onsite.systems.run.RunningSystem;
 import onsite.systems.run.SystemGuide;
+import onsite.systems.run.TestPorts;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -73,7 +73,7 @@ class SearchEngineTest {
             withOneServer = ids(search(system, "binary keys"));
         }
         try (var system = start(3)) {
-            assertThat(ids(search(system, "binary keys")))
+            assertThat(ids(searchAllShards(system, "/search?q=binary+keys")))
                     .as("three shards rank like one, and found their documents again")
                     .isEqualTo(withOneServer)
                     .hasSize(10);
@@ -105,16 +105,12 @@ class SearchEngineTest {
         assertThat(search(system, "new").get("partial").asBoolean()).isTrue();
         system.restart(1);
         assertThat(acknowledged).hasSizeGreaterThan(DOCUMENTS / 10);
-        var found =
-                json.readTree(get(system, "/search?q=new&limit=" + DOCUMENTS).body());
+        var found = searchAllShards(system, "/search?q=new&limit=" + DOCUMENTS);
         assertThat(ids(found)).containsAll(acknowledged);
     }
 
     private RunningSystem start(int instances) throws Exception {
-        int port;
-        try (var free = new ServerSocket(0)) {
-            port = free.getLocalPort();
-        }
+        int port = TestPorts.free();
         return RunningSystem.start(
                 SystemGuide.find("search-engine").orElseThrow(),
                 new LaunchOptions(port, instances, folder, false, Map.of()));
@@ -123,6 +119,15 @@ class SearchEngineTest {
     private void put(RunningSystem system, String id, String title, String text) throws Exception {
         String body = json.writeValueAsString(Map.of("title", title, "text", text));
         assertThat(send(system, "PUT", "/documents/" + id, body).statusCode()).isEqualTo(204);
+    }
+
+    /// A search leaves out a shard that's slow, as one that has just started may be.
+    private JsonNode searchAllShards(RunningSystem system, String path) throws Exception {
+        JsonNode found = json.readTree(get(system, path).body());
+        for (int retry = 0; retry < 10 && found.get("partial").asBoolean(); retry++) {
+            found = json.readTree(get(system, path).body());
+        }
+        return found;
     }
 
     private JsonNode search(RunningSystem system, String query) throws Exception {
