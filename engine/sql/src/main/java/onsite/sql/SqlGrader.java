@@ -26,12 +26,18 @@ import onsite.runner.sandbox.HostFailure;
 ///
 /// [TestScope.Samples] runs the example, and a custom input goes to the [Scratchpad]. A judgement has one case, with
 /// the verdict's sentence, and [SqlEvidence].
-public record SqlGrader(SqlExercise exercise, Supplier<ProgramRunner> programRunner) implements Grader {
-    private static final Duration LIMIT = Duration.ofSeconds(10);
+///
+/// @param limit CPU time for a submission's SQL
+public record SqlGrader(SqlExercise exercise, Supplier<ProgramRunner> programRunner, Duration limit) implements Grader {
+    static final Duration LIMIT = Duration.ofSeconds(10);
+
+    public SqlGrader(SqlExercise exercise, Supplier<ProgramRunner> programRunner) {
+        this(exercise, programRunner, LIMIT);
+    }
 
     Session open() throws IOException {
         recipes().stream().skip(1).forEach(programRunner.get().postgres()::prepare); // so that they start side by side
-        return Session.open(programRunner.get().postgres(), recipes().getFirst(), LIMIT);
+        return Session.open(programRunner.get().postgres(), recipes().getFirst(), limit);
     }
 
     private List<PostgresRecipe> recipes() {

@@ -308,7 +308,10 @@ final class SqlGraderTest {
             SELECT length(string_agg(repeat('x', 1000000), '')) FROM generate_series(1, 1000)      | MLE Your SQL needed
             """)
     void aQueryThatTakesTooMuchGetsASentenceAndHarmsNothing(String source, String start) throws Exception {
-        assertThat(story(judge.sample(QUERY, source))).startsWith(start);
+        Judgement judgement =
+                start.startsWith("TLE") ? judge.sample(QUERY, source) : judge.sampleWithAmpleTime(QUERY, source);
+
+        assertThat(story(judgement)).startsWith(start);
         assertThat(story(judge.sample(QUERY, submission(QUERY, REFERENCE)))).startsWith("AC");
     }
 

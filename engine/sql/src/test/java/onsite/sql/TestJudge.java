@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -56,12 +57,21 @@ record TestJudge(ProgramRunner runner) implements AutoCloseable {
         return grade(slug, source, new TestScope.Custom(List.of(input)));
     }
 
+    /// For SQL that has to reach another limit before the time limit, even on a slow machine.
+    Judgement sampleWithAmpleTime(String slug, String source) throws InterruptedException {
+        return grade(slug, source, new TestScope.Samples(), Duration.ofMinutes(2));
+    }
+
     private Judgement grade(String slug, String source, TestScope scope) throws InterruptedException {
+        return grade(slug, source, scope, SqlGrader.LIMIT);
+    }
+
+    private Judgement grade(String slug, String source, TestScope scope, Duration limit) throws InterruptedException {
         assumeTrue(runner.toolchain(Language.SQL).isPresent(), "PostgreSQL can't run here");
         SqlExercise exercise = exercise(slug);
         var submission = new Submission(
                 exercise.id(), Language.SQL, new TreeMap<>(Map.of("solution.sql", source)), Optional.empty());
-        return new SqlGrader(exercise, () -> runner).grade(submission, scope, JudgingListener.NONE);
+        return new SqlGrader(exercise, () -> runner, limit).grade(submission, scope, JudgingListener.NONE);
     }
 
     /// The verdict's code, its sentence and all its evidence.
