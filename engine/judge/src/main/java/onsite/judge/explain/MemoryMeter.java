@@ -86,12 +86,18 @@ public record MemoryMeter(ReducedSizeInputs smaller, Duration budget) {
                     family, 0, share, soFar -> isAsExpected(subject.problem(), soFar, least, expected)));
         }
         Duration left = weighing.left();
+        boolean hasSizesToFit = hasSizesToFit(sizes);
+        boolean mayRetry = budget.equals(this.budget);
+        if (mayRetry && hasSizesToFit && !hasSizesToFit(weighed)) {
+            // On a slow machine, starting the process can take most of the budget.
+            return conclude(subject, sizes, least, expected, budget.multipliedBy(PATIENCE));
+        }
         if (weighed.stream().allMatch(family -> family.size() < SIZES_MIN)) {
             return Optional.empty();
         }
         ComplexityCurveFit most = MemoryComplexityFit.of(expected, weighed, HeapUsage::allocated);
         boolean isExact = weighed.stream().flatMap(List::stream).allMatch(HeapUsage::isExact);
-        if (isExact && most.isDoubtful() && budget.equals(this.budget)) {
+        if (isExact && most.isDoubtful() && mayRetry) {
             // On a slow machine, the sizes within the budget can be too small to be sure.
             return conclude(subject, sizes, least, expected, budget.multipliedBy(PATIENCE));
         }
@@ -100,12 +106,15 @@ public record MemoryMeter(ReducedSizeInputs smaller, Duration budget) {
                 ? memory(expected, most, kind)
                 : lookedAt(subject, weighed, expected, most, left);
         MeasuredMemory extra = extra(subject.problem(), sizes, weighed, kind, total);
-        boolean hasSizesToFit = sizes.stream().anyMatch(family -> family.size() >= ComplexityCurveFit.POINTS_MIN);
-        if (extra.measured().isEmpty() && hasSizesToFit && isNearlyInPlace(weighed) && budget.equals(this.budget)) {
+        if (extra.measured().isEmpty() && hasSizesToFit && isNearlyInPlace(weighed) && mayRetry) {
             // Too few sizes fit into the budget, or the runtime allocated something of its own during a test.
             return conclude(subject, sizes, least, expected, budget.multipliedBy(PATIENCE));
         }
         return Optional.of(total.withExtra(extra));
+    }
+
+    private static boolean hasSizesToFit(List<? extends List<?>> families) {
+        return families.stream().anyMatch(family -> family.size() >= ComplexityCurveFit.POINTS_MIN);
     }
 
     /// Whether a family's smaller sizes clearly show that the code needs no more than expected. The largest sizes take
