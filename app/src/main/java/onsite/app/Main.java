@@ -28,7 +28,8 @@ import onsite.app.platform.terminal.Terminal;
 /// - `onsite.untrained`, `onsite.native`: for a server without an AOT cache (`BackgroundAotTraining`,
 ///   `SqliteNativeLibrary`)
 ///
-/// Tests share compiled toolchains in `onsite.toolchains`, and generated tests in `onsite.generated`.
+/// Tests share compiled toolchains in `onsite.toolchains`, and generated tests in `onsite.generated`. With
+/// `onsite.shrinkingSeconds`, they find the smallest failing input even on a busy machine.
 public final class Main {
     private Main() {}
 

@@ -46,12 +46,9 @@ import org.slf4j.LoggerFactory;
 public final class Judge implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Judge.class);
 
-    /// Budgets per explanation: wall time for shrinking, CPU time for measuring.
-    private static final Duration SHRINKING = Duration.ofSeconds(2);
-
+    /// CPU time to measure how the running time grows.
     private static final Duration MEASURING = Duration.ofMillis(300);
     private static final Duration MEASURING_SLOW = Duration.ofMillis(1_500);
-    private static final Duration WEIGHING = Duration.ofMillis(500);
 
     /// The idle timeout of a test generator or a spare compiler. Saving a draft counts as using its problem.
     private static final Duration UNUSED_MAX = Duration.ofSeconds(40);
@@ -80,9 +77,13 @@ public final class Judge implements AutoCloseable {
         this(programRunner, programRunner.cache());
     }
 
+    public Judge(ProgramRunner programRunner, Path generated) throws IOException {
+        this(programRunner, generated, ExplanationBudget.DEFAULT);
+    }
+
     /// @param generated the folder for generated tests and measured limits. Judges on one computer
     ///   may share it
-    public Judge(ProgramRunner programRunner, Path generated) throws IOException {
+    public Judge(ProgramRunner programRunner, Path generated, ExplanationBudget budget) throws IOException {
         this.programRunner = programRunner;
         this.sandbox = programRunner.sandbox();
         this.suites = new TestSuitePool(programRunner.compiler(), programRunner.jdk(), programRunner.isolates());
@@ -99,10 +100,10 @@ public final class Judge implements AutoCloseable {
         var smaller = new ReducedSizeInputs(suites, tests);
         var explainer = new VerdictExplainer(
                 new CounterexampleFinder(
-                        suites, checker, runner, reference::reference, SHRINKING, programRunner::someoneWaits),
+                        suites, checker, runner, reference::reference, budget.shrinking(), programRunner::someoneWaits),
                 new TimeComplexityMeter(MEASURING),
                 new TimedOutComplexityMeter(smaller, runner, MEASURING_SLOW),
-                new MemoryMeter(smaller, WEIGHING),
+                new MemoryMeter(smaller, budget.weighing()),
                 runner,
                 programRunner::someoneWaits,
                 new RecentExplanations<>(),

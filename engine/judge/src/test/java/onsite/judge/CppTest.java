@@ -186,8 +186,9 @@ class CppTest {
             """)
     @Tag("long")
     void extraMemoryIsMeasuredOnTheHeapAndTheStack(ComplexityClass extra, String body) {
-        Judgement judgement = judged(
+        Judgement judgement = Fixture.explained(
                 "single-number",
+                Language.CPP,
                 "int* volatile escaped; int singleNumber(vector<int> nums) { int n = nums.size(), all = 0; %s return all; }"
                         .formatted(body));
 

@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.stream.Stream;
 import onsite.catalog.ProblemCatalog;
@@ -38,8 +39,18 @@ final class Fixture {
     private static final Path ROOT = projectRoot();
     private static final ProgramRunner PROGRAM_RUNNER =
             opened(TestedGo.settings(Runtime.getRuntime().availableProcessors()));
-    private static final Judge JUDGE = opened();
+    private static final Judge JUDGE = opened(ExplanationBudget.DEFAULT);
+    private static final Judge PATIENT_JUDGE =
+            opened(new ExplanationBudget(Duration.ofMinutes(1), Duration.ofSeconds(10)));
     private static final ProblemCatalog CATALOG = ProblemCatalog.read(ROOT.resolve("content"));
+
+    static {
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+            JUDGE.close();
+            PATIENT_JUDGE.close();
+            PROGRAM_RUNNER.close();
+        }));
+    }
 
     private Fixture() {}
 
@@ -51,13 +62,9 @@ final class Fixture {
         return Objects.requireNonNull(folder, "the tests run inside the project");
     }
 
-    private static Judge opened() {
+    private static Judge opened(ExplanationBudget budget) {
         try {
-            Runtime.getRuntime().addShutdownHook(new Thread(() -> {
-                JUDGE.close();
-                PROGRAM_RUNNER.close();
-            }));
-            return new Judge(PROGRAM_RUNNER);
+            return new Judge(PROGRAM_RUNNER, PROGRAM_RUNNER.cache(), budget);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -95,6 +102,11 @@ final class Fixture {
         return JUDGE;
     }
 
+    /// Finishes an explanation even on a busy machine.
+    static Judge patientJudge() {
+        return PATIENT_JUDGE;
+    }
+
     static java.util.Collection<Problem> problems() {
         return CATALOG.problems().values();
     }
@@ -112,9 +124,18 @@ final class Fixture {
     }
 
     static Judgement judged(String slug, Language language, String source, TestScope scope) {
+        return judged(JUDGE, slug, language, source, scope);
+    }
+
+    /// For tests that expect the very smallest input, or a measurement of memory.
+    static Judgement explained(String slug, Language language, String source) {
+        return judged(PATIENT_JUDGE, slug, language, source, new TestScope.All());
+    }
+
+    private static Judgement judged(Judge judge, String slug, Language language, String source, TestScope scope) {
         assumeInstalled(language);
         try {
-            return JUDGE.judge(
+            return judge.judge(
                     problem(slug), Submission.of(new Slug(slug), language, source), scope, JudgingListener.NONE);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

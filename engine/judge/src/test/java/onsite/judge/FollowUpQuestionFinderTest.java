@@ -236,7 +236,8 @@ final class FollowUpQuestionFinderTest {
     }
 
     private static Judgement explained(String expression) throws InterruptedException {
-        return Fixture.judge().judge(problem(), submission(expression), new TestScope.All(), JudgingListener.NONE);
+        return Fixture.patientJudge()
+                .judge(problem(), submission(expression), new TestScope.All(), JudgingListener.NONE);
     }
 
     private static Submission submission(String expression) {

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.FieldSource;
 @Tag("slow")
 class MeasuredMemoryTest {
     private static MeasuredMemory memory(String slug, Language language, String source) {
-        Judgement judgement = Fixture.judged(slug, language, source);
+        Judgement judgement = Fixture.explained(slug, language, source);
         assertThat(judgement.verdict()).isEqualTo(Verdict.ACCEPTED);
         return judgement.complexity().orElseThrow().memory().orElseThrow();
     }
@@ -237,5 +237,22 @@ class MeasuredMemoryTest {
                 """).extra().orElseThrow();
 
         assertThat(extra.measured()).contains(ComplexityClass.LINEAR);
+    }
+
+    @Test
+    void aSlowStartDoesNotUseUpTheMeasurement() {
+        Judgement judgement = Fixture.judged("missing-number", Language.PYTHON, """
+                import time
+                slow_calls = [1, 2, 3]
+                def missing_number(nums):
+                    if slow_calls and slow_calls.pop():
+                        end = time.process_time() + 0.17
+                        while time.process_time() < end:
+                            sum(range(100))
+                    return len(nums) * (len(nums) + 1) // 2 - sum(nums)
+                """);
+
+        assertThat(judgement.verdict()).isEqualTo(Verdict.ACCEPTED);
+        assertThat(judgement.complexity().orElseThrow().memory()).isPresent();
     }
 }

@@ -144,7 +144,7 @@ class ShownCallTest {
 
     private static String failingInput(String slug, String source) {
         Judgement.Failure failure =
-                Fixture.judged(slug, Language.PYTHON, source).failure().orElseThrow();
+                Fixture.explained(slug, Language.PYTHON, source).failure().orElseThrow();
         return shown(slug, failure.smallest().orElseThrow().input());
     }
 

@@ -36,7 +36,7 @@ class VerdictExplainerTest {
 
     @Test
     void runTimeErrorIsShownOnASmallInput() {
-        Judgement judgement = Fixture.judged("counting-bits", Language.JAVA, """
+        Judgement judgement = Fixture.explained("counting-bits", Language.JAVA, """
                         class Solution {
                             int[] countBits(int n) {
                                 int[] counts = new int[n + 1];
@@ -70,7 +70,7 @@ class VerdictExplainerTest {
 
     @Test
     void noInputThatIsLargerThanTheFailingTestIsCalledSmallest() {
-        Judgement judgement = Fixture.judged("climbing-stairs", Language.JAVA, """
+        Judgement judgement = Fixture.explained("climbing-stairs", Language.JAVA, """
                         class Solution {
                             int countWays(int stages) {
                                 long last = 1;
@@ -91,12 +91,13 @@ class VerdictExplainerTest {
         assertThat(failure.smallest().orElseThrow().input()).isEqualTo("[44]");
     }
 
+    /// Four processes all fail at the same call once in about 60,000 runs.
     @Test
     void chanceIsNotCalledMemory() {
         Judgement judgement = Fixture.judged("counting-bits", Language.PYTHON, """
                         import os
 
-                        fails_at = 3 + os.urandom(1)[0] % 6
+                        fails_at = 3 + os.urandom(1)[0] % 40
                         calls = 0
 
                         class Solution:

@@ -17,6 +17,7 @@ import onsite.app.platform.store.StoreException;
 import onsite.app.platform.terminal.BadInputException;
 import onsite.app.platform.web.SandboxStatus;
 import onsite.exercise.Language;
+import onsite.judge.ExplanationBudget;
 import onsite.judge.Judge;
 import onsite.runner.Checkup;
 import onsite.runner.JudgeEnvironment;
@@ -115,7 +116,12 @@ public final class SharedProgramRunner implements AutoCloseable {
     private static Judge judge(ProgramRunner programRunner) throws IOException {
         try {
             String shared = System.getProperty("onsite.generated");
-            return new Judge(programRunner, shared == null ? programRunner.cache() : Path.of(shared));
+            Long seconds = Long.getLong("onsite.shrinkingSeconds");
+            ExplanationBudget usual = ExplanationBudget.DEFAULT;
+            return new Judge(
+                    programRunner,
+                    shared == null ? programRunner.cache() : Path.of(shared),
+                    seconds == null ? usual : usual.withShrinking(Duration.ofSeconds(seconds)));
         } catch (IOException | RuntimeException | Error e) {
             programRunner.close();
             throw e;
