@@ -27,8 +27,12 @@ public record LocalServer(String name, URI address, List<String> models) {
 
     /// Asks all at once, and returns those that have a model.
     static List<LocalServer> withModels(List<LocalServer> servers) {
+        return withModels(servers, PATIENCE);
+    }
+
+    static List<LocalServer> withModels(List<LocalServer> servers, Duration patience) {
         List<CompletableFuture<LocalServer>> asked = servers.stream()
-                .map(server -> CompletableFuture.supplyAsync(server::ask, Thread::startVirtualThread))
+                .map(server -> CompletableFuture.supplyAsync(() -> server.ask(patience), Thread::startVirtualThread))
                 .toList();
         return asked.stream()
                 .map(CompletableFuture::join)
@@ -36,9 +40,9 @@ public record LocalServer(String name, URI address, List<String> models) {
                 .toList();
     }
 
-    private LocalServer ask() {
+    private LocalServer ask(Duration patience) {
         try {
-            return new LocalServer(name, address, ModelListing.of(new LlmEndpoint(address, "", ""), PATIENCE));
+            return new LocalServer(name, address, ModelListing.of(new LlmEndpoint(address, "", ""), patience));
         } catch (Unavailable _) {
             return this;
         }

@@ -26,6 +26,7 @@ import onsite.exercise.Language;
 import onsite.exercise.Slug;
 import onsite.exercise.TestScope;
 import onsite.exercise.Verdict;
+import org.jsoup.Jsoup;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,7 +55,8 @@ class TeachingTest extends TeachingFixture {
                 .contains("Input nums = [3,3]", "target = 6", "Expected [0,1]")
                 .contains("1 done, 2 stuck, nothing yet from 1")
                 .contains("Stuck with Wrong Answer: Émile and Zoe");
-        assertThat(page.body()).doesNotContain(PRIVATE, "Ben", "Dana", "Anagram");
+        String nonce = Jsoup.parse(page.body()).select("[name=csp-nonce]").attr("content"); // random letters
+        assertThat(page.body().replace(nonce, "")).doesNotContain(PRIVATE, "Ben", "Dana", "Anagram");
         assertThat(text(zoe.get("/assignments"))).contains("Two Sum Stuck: Wrong Answer on “twins”", "Nothing yet");
     }
 

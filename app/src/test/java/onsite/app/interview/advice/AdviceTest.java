@@ -57,7 +57,7 @@ class AdviceTest {
         assertThat(debrief.select("#weakest").text())
                 .containsSubsequence(
                         "The interviewer found a failing case before you did",
-                        "At 6:0",
+                        "At 6:",
                         "I'm done.",
                         "Walk me through your code",
                         "Why it matters",

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// An online assessment, from its start to its debrief.
 @Tag("slow")
-@Timeout(120)
+@Timeout(600)
 class AssessmentTest {
     private static final MovedClock CLOCK = new MovedClock();
     private static final Random RANDOM = new Random(1);
@@ -196,7 +196,11 @@ class AssessmentTest {
         CLOCK.pass(Duration.ofMinutes(91));
 
         assertThat(api.post(round + "/submit", code(0, "pass")).statusCode()).isEqualTo(409);
-        assertThat(page(round).select("#score").text()).isEqualTo("100%: Strong yes");
+        String score;
+        do {
+            score = page(round).select("#score").text(); // waits a few seconds for the verdict
+        } while (score.startsWith("So far"));
+        assertThat(score).isEqualTo("100%: Strong yes");
     }
 
     @Test

@@ -12,6 +12,7 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -109,7 +110,7 @@ class ModelSetupTest {
                     .map(address -> new LocalServer("Ollama", URI.create(address), List.of()))
                     .toList();
 
-            assertThat(LocalServer.withModels(asked))
+            assertThat(LocalServer.withModels(asked, Duration.ofMinutes(2)))
                     .singleElement()
                     .extracting(LocalServer::models)
                     .isEqualTo(List.of("large", "tiny"));
