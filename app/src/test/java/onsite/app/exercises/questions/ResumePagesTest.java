@@ -123,13 +123,22 @@ class ResumePagesTest {
         page(post(round + "/answer", Map.of("item", String.valueOf(item), "talk", "yes", "text", text)));
     }
 
-    /// The bytes of the database's files, and a new export.
-    private String everything() throws Exception {
-        var all = new StringBuilder(api.get("/export.json").body());
+    /// Searches a new export, and the bytes of the database's files. A failure shows only the text around a match.
+    private void assertNowhere(String... words) throws Exception {
+        assertLacks("the export", api.get("/export.json").body(), words);
         for (Path file : List.of(home.resolve("onsite.db"), home.resolve("onsite.db-wal"))) {
-            all.append(Files.exists(file) ? Files.readString(file, StandardCharsets.ISO_8859_1) : "");
+            String bytes = Files.exists(file) ? Files.readString(file, StandardCharsets.ISO_8859_1) : "";
+            assertLacks(file.toString(), bytes, words);
         }
-        return all.toString();
+    }
+
+    private static void assertLacks(String place, String text, String... words) {
+        for (String word : words) {
+            int at = text.indexOf(word);
+            assertThat(at)
+                    .withFailMessage(() -> place + " has " + text.substring(Math.max(0, at - 200), at + word.length()))
+                    .isNegative();
+        }
     }
 
     private String run(Path data, String... words) {
@@ -164,7 +173,7 @@ class ResumePagesTest {
                         .text())
                 .contains(WOMBAT);
         assertThat(begin(page("/paste/resume"))).isEqualTo(round);
-        assertThat(everything()).doesNotContain("555-0100", "Numbat", "Dingo");
+        assertNowhere("555-0100", "Numbat", "Dingo");
         assertThat(api.form("/mocks/resume", Map.of()).statusCode()).isEqualTo(422);
     }
 
@@ -185,7 +194,7 @@ class ResumePagesTest {
         assertThat(page.select("main [role=alert]").text()).isEqualTo("tiny didn't quote any line of your résumé.");
         assertThat(page.expectFirst("#send textarea").wholeText()).isEqualTo(WORK);
         assertThat(page.select("#lines button")).hasSize(3);
-        assertThat(everything()).doesNotContain("Quokka");
+        assertNowhere("Quokka");
     }
 
     /// Leaves the lines in a conversation, a reading, a model's advice and a day's list.
@@ -258,7 +267,8 @@ class ResumePagesTest {
 
         erase(lines, 0);
 
-        assertThat(everything()).doesNotContain("Quokka", "900 ms").contains(ANSWER);
+        assertNowhere("Quokka", "900 ms");
+        assertThat(api.get("/export.json").body()).contains(ANSWER);
         assertThat(page(round).text())
                 .contains(ANSWER, WOMBAT, "A question that you erased")
                 .doesNotContain("Quokka");
@@ -273,7 +283,7 @@ class ResumePagesTest {
                 .contains("they stay erased", "Everything else in this export is already here.");
         assertThat(run(elsewhere, "import", newer, "--yes")).startsWith("Everything in this export is already here.");
 
-        assertThat(everything()).doesNotContain("Quokka", "Wombat");
+        assertNowhere("Quokka", "Wombat");
         assertThat(page(round).text()).contains(ANSWER).doesNotContain("Quokka", "Wombat");
         assertThat(page(round).select("h1").text()).isEqualTo(grade);
         for (String path : List.of("/mocks", "/progress", "/today", "/plan", round + "/advice")) {
