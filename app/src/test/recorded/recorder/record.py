@@ -2,8 +2,8 @@
 
     JAVA_HOME=... python3 record.py CHECKOUT FORMAT
 
-CHECKOUT is a folder with that version, built by its ./onsite. FORMAT names the new folder beside this one. The commands come from the record of
-format 200, and from NEW_COMMANDS.
+CHECKOUT is a folder with that version, built by its ./onsite. FORMAT names the new folder beside this one. The commands come from commands.txt,
+where FAILED stands for the id of a lab's submission that has a story.
 """
 import gzip
 import json
@@ -28,85 +28,6 @@ VERDICTS = "Accepted|Wrong Answer|Time Limit Exceeded|Runtime Error|Compile Erro
 RESULTS = r"\b\d+ of \d+\b(?:: (?:Strong yes|Strong no|Yes|No)\b)?|[\d,]+ (?:stories|hints|hidden tests|wrong proposals?)|\b(?:Caught|Merged|Missed|Paused|Solved)\b|You found the cause|You guessed [a-z ]+|Read by [a-z ]+"
 CONVERSATION = re.compile(r"/(interview/session|interviewer|design/[a-z-]+|drill/[a-z-]+|assisted/[a-z-]+|reviews/[a-z-]+|negotiation|read/round)/\w{26}")
 NEXT_MORNING = "2026-12-11T08:00:00Z"
-
-# FAILED stands for the id of a lab's submission that has a story.
-NEW_COMMANDS = """lab
-lab list
-lab list --json
-lab replay FAILED
-lab replay --json FAILED @unique-ids/id_generator.py
-lab replay nonsense
-lab run echo
-lab run nonsense --bin true
-lab play unique-ids @unique-ids/id_generator.py
-lab record nonsense
-start lab:unique-ids --lang python --dir @lab
-judge --json --problem lab:unique-ids --stage 1 @unique-ids/id_generator.py
-judge --problem lab:unique-ids --stage 9 @unique-ids/id_generator.py
-start kata:hit-counter --lang python --dir @kata
-start object:library --lang python --dir @object
-start squash:phone-book --dir @squash
-judge --json --problem squash:phone-book @squash
-start assisted:flags --dir @assisted
-assistant --dir @assisted
-assistant --dir @assisted test
-assistant --dir @assisted ask compare versions as lists of numbers
-assistant --dir @assisted another --line 1
-assistant --dir @assisted discard
-assistant --dir @assisted apply
-assistant --dir @assisted ask write a test
-assistant --dir @assisted apply
-assistant --dir @assisted undo
-assistant --dir @assisted ask --model why
-assistant --dir @assisted next
-assistant --dir @assisted end
-assistant --dir @assisted answer True
-assistant --dir @assisted nonsense
-assistant --dir @package
-drill
-drill list
-drill list --json
-drill start shop-is-down --talk
-drill status --json
-drill do restart catalog
-drill pin monitor
-drill tell --next 10m --about buy Sorry
-drill stop --where monitor --what unknown --since unknown
-applications --dates dmy @applications.csv
-applications --dates nonsense @applications.csv
-applications @missing.csv
-backup --list
-backup
-backup @backup.db
-backup @backup.db
-restore
-restore @backup.db
-restore @export.json
-restore @missing.db
-recover
-address
-models
-models fetch --from @missing
-invite
-worker
-start two-sum --lang cpp --dir @cpp
-start two-sum --lang typescript --dir @typescript
-start levels:time-clock --lang python --dir @levels
-start integration:reprice-catalog --lang python --dir @integration
-start sql:follows --dir @sql
-judge --json --no-explain --problem two-sum @solution.js
-drill changes --json
-cards import @missing.apkg
-import --yes @mistake.apkg
-import --undo --yes
-import --yes --as cards @queues.txt
-import --yes --as nonsense @queues.txt
-import --yes --date 2026-11-15 @solved.txt
-import --yes --answer nonsense @solved.txt
-import --yes --as applications --answer dates=dmy @applications.csv
-import @other-computer.json
-import --undo --yes
-import""".splitlines()
 
 
 def hints():
@@ -282,8 +203,8 @@ def record_commands():
     open_again()
     files = program.gather("files")
     lines = []
-    new = [command.replace("FAILED", attempts["failed lab"].split("/")[-1]) for command in NEW_COMMANDS]
-    commands = re.findall(r"(?m)^\$ (.*)", (RECORDED / "200/commands.txt").read_text()) + new
+    listed = (RECORDED / "recorder/commands.txt").read_text()
+    commands = listed.replace("FAILED", attempts["failed lab"].split("/")[-1]).splitlines()
     ran = program.run_all([[str(files / word[1:]) if word[0] == "@" else word for word in command.split()] for command in commands])
     for command, (code, out) in zip(commands, ran):
         lines += [f"$ {command}", f"exit {code}"]

@@ -114,12 +114,7 @@ class SameAnswersTest {
         String again = same("another import", server -> imported(server, exported));
         assertThat(again).doesNotContain("27 submissions");
 
-        List<String> addresses = RECORDED.text("requests.txt")
-                .lines()
-                .filter(line -> line.startsWith("GET "))
-                .map(line -> line.substring("GET ".length()))
-                .filter(address -> !address.matches("/(setup|metrics|health|systems/|random|assets).*"))
-                .toList();
+        List<String> addresses = RECORDED.text("addresses.txt").lines().toList();
         assertThat(addresses).hasSizeGreaterThan(50);
         assertAll(addresses.stream().map(address -> () -> same(address, server -> text(server, server.get(address)))));
     }
