@@ -39,10 +39,36 @@ class ConstantFactorTest {
 
         assertThat(judgement.failure()).isEmpty();
         assertThat(judgement.verdict()).isEqualTo(Verdict.ACCEPTED);
-        // Cache misses and page faults may leave the growth unclear. ComplexityCurveFitTest has recorded times.
+        // The processor's caches decide whether the exponent is 2.05 or 2.4, and from 2.4 on, "unclear" is right.
         Judgement.MeasuredComplexity complexity = judgement.complexity().orElseThrow();
         assertThat(complexity.points()).hasSizeGreaterThan(1);
         assertThat(complexity.measured()).isIn(Optional.of(ComplexityClass.QUADRATIC), Optional.empty());
+    }
+
+    /// The same curve without the noise: a bit-parallel solution takes almost no time, and then uses up the rest.
+    @Test
+    void aCurveThatBendsLikeMemoizedRecursionIsQuadratic() {
+        Judgement judgement = Fixture.judged("longest-common-subsequence", Language.PYTHON, """
+                        import time
+
+
+                        class Solution:
+                            def longest_common(self, a, b):
+                                end = time.thread_time() + 1e-7 * (len(a) * len(b)) ** 1.1
+                                places = {}
+                                for i, letter in enumerate(a):
+                                    places[letter] = places.get(letter, 0) | 1 << i
+                                row = 0
+                                for letter in b:
+                                    both = places.get(letter, 0) | row
+                                    row = both & ((both - (row << 1 | 1)) ^ both)
+                                while time.thread_time() < end:
+                                    pass
+                                return row.bit_count()
+                        """);
+
+        assertThat(judgement.verdict()).isEqualTo(Verdict.ACCEPTED);
+        assertThat(judgement.complexity().orElseThrow().measured()).contains(ComplexityClass.QUADRATIC);
     }
 
     @Test
