@@ -91,7 +91,7 @@ public record UserContext(
     public Optional<Language> usualLanguage() {
         Optional<StoredInterviewTarget> target =
                 target().filter(there -> !there.languages().isEmpty());
-        return journal.history().newest(Optional.empty(), Optional.empty(), RECENT_SUBMISSIONS).stream()
+        return journal.history().newestVerdicts(RECENT_SUBMISSIONS).stream()
                 .filter(run -> run.submission().language() != Language.SQL)
                 .filter(run -> !run.submission().exercise().is(ExerciseRegistry.OBJECT)
                         || run.submission().language() != Language.JAVA)

@@ -42,7 +42,12 @@ public record Lesson(
 
     /// The first sentence, without Markdown.
     public String about() {
-        return prose().about().replaceAll("\\[(.+?)]\\(/[^)]*\\)", "$1").replaceAll("[*`]", "");
+        int code = markdown.indexOf("\n```");
+        String opening = code < 0 ? markdown : markdown.substring(0, code);
+        return ReferencePage.of(id.slug().text(), opening)
+                .about()
+                .replaceAll("\\[(.+?)]\\(/[^)]*\\)", "$1")
+                .replaceAll("[*`]", "");
     }
 
     /// The pages of Onsite that it links to.

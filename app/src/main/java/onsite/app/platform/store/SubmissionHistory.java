@@ -126,6 +126,11 @@ public final class SubmissionHistory {
                 limit);
     }
 
+    /// Submissions that count, newest first, with only the verdict of each judgement.
+    public List<StoredSubmission> newestVerdicts(int limit) {
+        return list(SubmissionLog.VERDICT_ROWS, SubmissionLog::brief, COUNTS, Map.of(), limit);
+    }
+
     /// The newest run of an exercise, on whatever tests.
     public Optional<StoredSubmission> lastRun(ExerciseId exercise) {
         return first(OF, Map.of("exercise", exercise));

@@ -29,6 +29,9 @@ public final class SubmissionLog {
     static final String BRIEF_ROWS = rows("case when octet_length(j.judgement) > 32768 and s.stated_time is null"
             + " and j.verdict <> 'CE' then '' else j.judgement end");
 
+    /// Selects an empty string for every judgement.
+    static final String VERDICT_ROWS = rows("case when j.verdict is not null then '' end");
+
     private final Store store;
 
     SubmissionLog(Store store) {
@@ -196,7 +199,7 @@ public final class SubmissionLog {
         return submission(row, JudgementJson::read);
     }
 
-    /// Reads one of the [#BRIEF_ROWS].
+    /// Reads one of the [#BRIEF_ROWS] or [#VERDICT_ROWS].
     static StoredSubmission brief(RowView row) {
         return submission(row, json -> json.isEmpty() ? verdict(row) : JudgementJson.read(json));
     }
