@@ -42,7 +42,7 @@ public record ServerProcess(Process process, String address) implements AutoClos
         command.add("-Donsite.snapshot=" + TestContent.snapshotOf(TestContent.FEW));
         command.add("-Donsite.toolchains=" + System.getProperty("onsite.toolchains"));
         command.add("-Donsite.generated=" + System.getProperty("onsite.generated"));
-        command.add("-D" + ProgramRunner.LAZY + "=" + Boolean.getBoolean(ProgramRunner.LAZY));
+        command.add("-D" + ProgramRunner.LAZY + "=" + ProgramRunner.isLazy());
         command.addAll(List.of("-cp", System.getProperty("java.class.path")));
         command.addAll(options);
         command.add("onsite.app.Main");

@@ -48,7 +48,7 @@ import org.slf4j.LoggerFactory;
 public final class ProgramRunner implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(ProgramRunner.class);
 
-    /// A system property for tests that start many servers: each language then starts when it's first used.
+    /// A system property for tests that start many servers; see [#isLazy].
     public static final String LAZY = "onsite.lazyLanguages";
 
     /// Untimed programs per worker. They also wait for compilers and process starts, so one alone doesn't keep a
@@ -131,10 +131,16 @@ public final class ProgramRunner implements AutoCloseable {
         List<String> warnings = Collections.synchronizedList(new ArrayList<>());
         Sandbox sandbox = SandboxSelector.open(settings.toolchains(), libraries, warnings);
         var runner = new ProgramRunner(LanguageHost.open(settings, sandbox, libraries), warnings);
-        if (!Boolean.getBoolean(LAZY)) {
+        if (!isLazy()) {
             runner.warm(settings.only());
         }
         return runner;
+    }
+
+    /// Whether nothing is started in advance: the program runner, each language, and a problem's tests wait until
+    /// they're first used.
+    public static boolean isLazy() {
+        return Boolean.getBoolean(LAZY);
     }
 
     private void warm(Optional<Language> only) {

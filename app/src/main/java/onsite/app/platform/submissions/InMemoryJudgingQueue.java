@@ -18,6 +18,7 @@ import onsite.exercise.Judgement;
 import onsite.exercise.Language;
 import onsite.exercise.Submission;
 import onsite.exercise.TestScope;
+import onsite.runner.ProgramRunner;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -90,7 +91,9 @@ final class InMemoryJudgingQueue implements JudgingQueue {
 
     @Override
     public void prepare(ExerciseId exercise, Language language) {
-        inBackground(exercise, grader -> grader.prepare(language));
+        if (!ProgramRunner.isLazy()) {
+            inBackground(exercise, grader -> grader.prepare(language));
+        }
     }
 
     @Override

@@ -81,7 +81,7 @@ public final class SharedProgramRunner implements AutoCloseable {
     public void openAfter(Duration pause) {
         var _ = closing.completeOnTimeout(false, pause.toMillis(), TimeUnit.MILLISECONDS)
                 .thenAccept(closed -> {
-                    if (!closed) {
+                    if (!closed && !ProgramRunner.isLazy()) {
                         open();
                     }
                 });

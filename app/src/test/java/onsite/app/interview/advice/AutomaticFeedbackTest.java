@@ -56,8 +56,8 @@ class AutomaticFeedbackTest {
                     !ScriptedReader.isFlag(question) && (!question.equals("result") || words.contains("June")));
             return ChatServer.saying(reader.reply(text));
         }
-        String id = text.replaceFirst("(?s).*with the id (\\w+)\\..*", "$1");
-        String line = text.replaceFirst("(?s).*?\\{\"line\":(\\d+),[^\\n]*\"candidate\":\"Last May.*", "$1");
+        String id = text.replaceFirst("(?s)^.*with the id (\\w+)\\..*", "$1");
+        String line = text.replaceFirst("(?s)^.*?\\{\"line\":(\\d+),[^\\n]*\"candidate\":\"Last May.*", "$1");
         return ChatServer.saying("""
                 {"id": "%s", "points": [{"habit": "own-part", "line": %s, "quote": "We rewrote the importer",
                   "title": "Claim your part", "what": "Nobody in it is you.", "better": "Say [what you wrote]."}],
