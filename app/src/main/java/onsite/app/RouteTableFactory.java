@@ -67,7 +67,6 @@ import onsite.app.platform.editor.DraftCheckRoutes;
 import onsite.app.platform.editor.FormDraftRoutes;
 import onsite.app.platform.modelclient.BackgroundRequests;
 import onsite.app.platform.modelclient.LanguageModels;
-import onsite.app.platform.modelclient.LlmFeedbackRoutes;
 import onsite.app.platform.modelclient.ModelOfferRoutes;
 import onsite.app.platform.monitoring.MonitoringRoutes;
 import onsite.app.platform.practice.PracticeHistory;
@@ -277,7 +276,6 @@ record RouteTableFactory(
                 new PayPages(app),
                 new SetupPages(app, shared::environment, home.directory(), context.environment()),
                 new SandboxPages(shared.waiver()),
-                new LlmFeedbackRoutes(app::model, app.templates()),
                 new ModelOfferRoutes(app::model, app.templates()),
                 new ExportPages(app),
                 new ImportPages(app, shared),

@@ -93,7 +93,7 @@ function enter(name) {
   return true;
 }
 
-const tabIn = ({ hash }) => (hash === "#editorial" ? "solution" : hash.slice(1));
+const tabIn = ({ hash }) => hash.slice(1);
 addEventListener("hashchange", () => open(tabIn(location)));
 document.addEventListener("click", (event) => {
   const link = event.target.closest?.("#bench a[href*='#']");

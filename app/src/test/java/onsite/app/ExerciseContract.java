@@ -207,7 +207,11 @@ public abstract class ExerciseContract {
     }
 
     public String list(ExerciseId exercise) throws Exception {
-        return get(ExerciseRegistry.list(exercise.kind()));
+        return get(exercises
+                .exercisesOfType(exercise.kind())
+                .orElseThrow()
+                .listing()
+                .address());
     }
 
     /// The recommended exercise has a panel instead of a list item.

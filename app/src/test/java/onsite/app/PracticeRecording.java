@@ -156,7 +156,7 @@ final class PracticeRecording {
         candidate.send(first + "/notes", Map.of("item", "2", "text", "The outage in May"));
         clock.pass(Duration.ofMinutes(5));
         candidate.send(first + "/end", Map.of());
-        candidate.grade(first, first + "/predict", Map.of(), "yes", "strong-yes");
+        candidate.send(first + "/predict", Map.of("guess", "yes"));
         candidate.grade(first, first + "/grade", Map.of(), "yes", "no");
         candidate.grade(
                 interviewer,
@@ -171,7 +171,7 @@ final class PracticeRecording {
         candidate.send(second + "/hint", Map.of("item", "0"));
         candidate.solve(second, 0, "accepted/solution.go");
         candidate.send(second + "/end", Map.of());
-        candidate.grade(second, second + "/predict", Map.of(), "strong-yes");
+        candidate.send(second + "/predict", Map.of("guess", "strong-yes"));
         candidate.grade(second, second + "/grade", Map.of(), "yes");
         String third = begin(loop + "/rounds/3");
         clock.pass(Duration.ofMinutes(6));

@@ -76,7 +76,7 @@ class OwnModelTest {
     @BeforeEach
     void turnOn() throws Exception {
         chat.connect(api, KEY);
-        decide("{'facts':[]}");
+        decide("{'say':''}");
     }
 
     @AfterEach
@@ -121,10 +121,8 @@ class OwnModelTest {
     @Test
     void whileItIsOffNothingIsSent() throws Exception {
         post("/setup/language-model/off", Map.of());
-        String round = explained();
-        post(round + "/remark", Map.of());
+        explained();
 
-        assertThat(page(round)).doesNotContain("/remark");
         assertThat(chat.requests()).isEmpty();
         assertThat(settings()).doesNotExist();
     }
@@ -132,7 +130,7 @@ class OwnModelTest {
     @Test
     void itPicksFactsThatOnsiteAnswersAndSeesTheBriefButNoCode() throws Exception {
         String round = post("/interview/two-sum", Map.of());
-        decide("{'facts':['1']}");
+        decide("{'facts':['1'],'say':''}");
         assertThat(say(round, "/ask", "any rhyme or reason to how they come")).contains("no particular order");
         assertThat(chat.requests()).hasSize(1);
         assertThat(chat.requests().getFirst().text())
@@ -140,12 +138,10 @@ class OwnModelTest {
                 .contains("no particular order", "which number are you missing")
                 .doesNotContain("class Solution");
 
-        decide("{'facts':['unknown']}");
-        assertThat(say(round, "/ask", "Is it raining?")).contains("I haven't specified that.");
         post(round + "/end", Map.of());
         assertThat(page(post(round + "/predict", Map.of("guess", "no"))))
                 .contains("You asked about the problem first.");
-        assertThat(chat.requests()).as("a replay needs no model").hasSize(2);
+        assertThat(chat.requests()).as("a replay needs no model").hasSize(1);
     }
 
     @Test
@@ -168,20 +164,10 @@ class OwnModelTest {
     @Test
     void anAppsTurnReplacesTheModel() throws Exception {
         String round = post("/interview/two-sum", Map.of());
-        post(round + "/ask", Map.of("item", "0", "text", "how huge", "turn", "{\"facts\":[\"1000\"]}"));
+        post(round + "/ask", Map.of("item", "0", "text", "how huge", "turn", "{\"facts\":[\"1000\"],\"say\":\"\"}"));
 
         assertThat(page(round)).contains("what you can rely on");
         assertThat(chat.requests()).isEmpty();
-    }
-
-    @Tag("long")
-    @Test
-    void anEarlierAppsRequestForHelpGetsAnOffer() throws Exception {
-        String round = explained();
-        decide("{'facts':['hint']}");
-        assertThat(say(round, "/ask", "I'm stuck"))
-                .contains("Would you like a hint?", "Yes, give me a hint")
-                .doesNotContain("id=\"hint-0\"");
     }
 
     @Test
@@ -207,9 +193,9 @@ class OwnModelTest {
     @Test
     void inADesignItOnlyKnowsWhatTheCandidateFoundOut() throws Exception {
         String room = post("/design/url-shortener", Map.of());
-        decide("{'facts':['retention']}");
+        decide("{'facts':['retention'],'say':''}");
         say(room, "/say", "How long do links live?");
-        decide("{'probe':{'topic':'data','quote':'go with Postgres','ask':'Why that one?'}}");
+        decide("{'say':'Why that one?','help':0,'topic':'data'}");
 
         assertThat(say(room, "/say", "We could go with Postgres.")).contains(MARK, "Why that one?");
         assertThat(chat.requests().getLast().text())
@@ -226,22 +212,6 @@ class OwnModelTest {
         int requests = chat.requests().size();
         say(room, "/say", "What's the budget?");
         assertThat(chat.requests()).as("after two failures").hasSize(requests);
-    }
-
-    @Tag("long")
-    @Test
-    void itAsksOneQuestionAboutAnyAnswer() throws Exception {
-        decide("{'probe':{'topic':'result','quote':'We argued','ask':'Who gave in?'}} Excellent story.");
-
-        assertThat(api.form("/comments", Map.of("question", "A conflict?", "answer", "We argued."))
-                        .body())
-                .contains(MARK, "Who gave in?")
-                .doesNotContain("Excellent");
-
-        decide("{'say':'I see. About what?','help':0}");
-        assertThat(api.form("/comments", Map.of("question", "A conflict?", "answer", "We argued."))
-                        .body())
-                .contains(MARK, "I see. About what?");
     }
 
     @Tag("long")
@@ -279,21 +249,21 @@ class OwnModelTest {
     }
 
     @Test
-    void inABehavioralRoundItFollowsAClaimThreeLevelsDeep() throws Exception {
+    void inABehavioralRoundItAsksItsOwnQuestionsAndSeesOnlyWhatWasSent() throws Exception {
         String round = post("/mocks/single", Map.of("type", "behavioral"));
+        post(round + "/answer", Map.of("item", "0", "aloud", "yes")); // skips the introduction
         post(round + "/notes", Map.of("item", "0", "text", "Not sent yet"));
         assertThat(chat.requests()).isEmpty();
 
-        for (String ask : List.of("Which <b>store</b>?", "Why that store?", "How do you know?", "Are you sure?")) {
-            decide("{'covered':{'own':'I tested it'},'probe':{'topic':'result','quote':'in one store','ask':'" + ask
-                    + "'}}");
+        for (String ask : List.of("Which <b>store</b>?", "Why that store?", "How do you know?")) {
+            decide("{'say':'" + ask + "','help':0,'topic':'result'}");
             say(round, "/answer", "I tested it in one store.");
         }
 
         assertThat(page(round))
                 .contains(
                         MARK, "Which &lt;b&gt;store&lt;/b&gt;?", "Why that store?", "How do you know?", "Not sent yet")
-                .doesNotContain("Are you sure?", "did you do yourself");
+                .doesNotContain("did you do yourself");
         assertThat(chat.requests().getLast().text()).contains("Why that store?").doesNotContain("Not sent yet");
     }
 
@@ -485,6 +455,7 @@ class OwnModelTest {
     @Test
     void aVerySmallModelGetsNoVote() throws Exception {
         String round = post("/mocks/single", Map.of("type", "behavioral"));
+        post(round + "/answer", Map.of("item", "0", "aloud", "yes")); // skips the introduction
         say(round, "/answer", "I gave each price a version, and refunds fell by half.");
         post(round + "/end", Map.of());
         post(round + "/predict", Map.of("guess", "yes"));

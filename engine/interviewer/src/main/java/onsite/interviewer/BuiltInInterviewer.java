@@ -2,7 +2,6 @@ package onsite.interviewer;
 
 import java.util.List;
 import java.util.Optional;
-import onsite.rubrics.Turn;
 
 /// Replies by rule to a message about a piece of work.
 final class BuiltInInterviewer {
@@ -55,20 +54,6 @@ final class BuiltInInterviewer {
 
     private static boolean reportsRepair(CandidateMessage message, Transcript transcript) {
         return transcript.has(Move.CHALLENGE) && message.has("repair");
-    }
-
-    /// Follows the decision of an app that picks facts, but has no words of its own.
-    Optional<Reply> follow(Turn turn) {
-        if (!turn.isQuestion() || message.act() == DialogueAct.DONE) {
-            return Optional.empty();
-        }
-        Reply reply = Reply.of(Move.ANSWER, "");
-        if (turn.hint()) {
-            reply = hints.offer();
-        } else if (turn.unknown()) {
-            reply = Reply.of(Move.ASK_ASSUMPTION, turn.facts().isEmpty() ? Turn.UNSPECIFIED : Turn.REST_UNSPECIFIED);
-        }
-        return Optional.of(reply.withFacts(turn.facts()));
     }
 
     /// Someone who is stuck on a question about finished work gets the next question, and no hint.

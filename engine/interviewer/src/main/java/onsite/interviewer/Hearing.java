@@ -16,12 +16,4 @@ public record Hearing(String text, boolean replacesUnfinished, Intent intent, Li
     public <T extends Observation> List<T> all(Class<T> type) {
         return observations.stream().filter(type::isInstance).map(type::cast).toList();
     }
-
-    /// Sorted.
-    public List<String> covered() {
-        return all(Observation.Covered.class).stream()
-                .map(Observation.Covered::topic)
-                .sorted()
-                .toList();
-    }
 }

@@ -31,7 +31,7 @@ public record HintOffers(InterviewPolicy policy) {
         return policy.nextHint().orElseGet(policy::noHint);
     }
 
-    public Reply offer() {
+    Reply offer() {
         return policy.nextHint().isPresent()
                 ? Reply.of(Move.OFFER_HINT, policy.transcript().vary("Would you like a hint?", "Do you want a hint?"))
                 : policy.noHint();

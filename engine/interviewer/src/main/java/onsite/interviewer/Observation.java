@@ -19,9 +19,6 @@ public sealed interface Observation {
     /// @param calculation as formulas; empty to clear the estimate
     record Estimate(String id, String calculation, Evidence evidence) implements Observation {}
 
-    /// They dealt with a topic of the [onsite.rubrics.TurnRequest], so it needs no question.
-    record Covered(String topic) implements Observation {}
-
     /// They want to go on to the next stage or question.
     record MoveOn() implements Observation {}
 

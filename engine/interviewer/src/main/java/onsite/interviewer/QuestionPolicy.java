@@ -46,8 +46,7 @@ public final class QuestionPolicy implements InterviewPolicy {
     /// False during the introduction and the candidate's own questions.
     private final boolean graded;
 
-    /// @param follows whether the sender shows the interviewer's lines. Otherwise, it answers the question itself
-    public QuestionPolicy(QuestionSituation now, Utterance said, boolean follows) {
+    public QuestionPolicy(QuestionSituation now, Utterance said) {
         this.now = now;
         this.prober = new QuestionProber(now);
         this.said = said;
@@ -55,16 +54,15 @@ public final class QuestionPolicy implements InterviewPolicy {
         this.unfinished = now.transcript()
                 .unfinished()
                 .filter(line -> said.isPause() || line.words().length() < JOINED_CHARACTERS_MAX);
-        this.graded = said.isPause() ? unfinished.filter(Line::aside).isEmpty() : isGraded(now, said.text(), follows);
+        this.graded = said.isPause() ? unfinished.filter(Line::aside).isEmpty() : isGraded(now, said.text());
     }
 
-    private static boolean isGraded(QuestionSituation now, String text, boolean follows) {
+    private static boolean isGraded(QuestionSituation now, String text) {
         if (now.isIntroducing()) {
-            return !follows;
+            return false;
         }
         return !(now.transcript().pending().topic() instanceof Topic.OwnQuestions)
-                || AFTERTHOUGHT.matcher(text).find()
-                || (!follows && !text.endsWith("?"));
+                || AFTERTHOUGHT.matcher(text).find();
     }
 
     @Override
@@ -212,12 +210,7 @@ public final class QuestionPolicy implements InterviewPolicy {
         if (isRemark()) {
             return speech.map(own -> Reply.of(Move.ANSWER, own.words()));
         }
-        if (speech.isEmpty() && turn.probe().isEmpty()) {
-            return Optional.empty();
-        }
-        return prober.next(turn, joined())
-                .filter(probe -> speech.isPresent() || turn.probe().equals(Optional.of(probe)))
-                .map(QuestionPolicy::ask);
+        return speech.flatMap(_ -> prober.next(turn, joined())).map(QuestionPolicy::ask);
     }
 
     /// A candidate who draws a blank gets no offer of a hint.
@@ -238,9 +231,6 @@ public final class QuestionPolicy implements InterviewPolicy {
     public Reply byRule(Turn turn) {
         if (isRemark()) {
             return Reply.of(Move.ANSWER, remark());
-        }
-        if (turn.isQuestion() && turn.probe().isEmpty()) {
-            return Reply.of(Move.ANSWER, turn.unknown() ? Turn.UNSPECIFIED : NO_HINTS);
         }
         return prober.next(turn, joined()).map(QuestionPolicy::ask).orElseGet(this::close);
     }
@@ -300,7 +290,6 @@ public final class QuestionPolicy implements InterviewPolicy {
         }
         boolean isAnswer = unfinished.map(line -> !line.aside()).orElse(graded && message.answers());
         List<Observation> observations = new ArrayList<>();
-        turn.covered().forEach(topic -> observations.add(new Observation.Covered(topic)));
         boolean movesOn = turn.movesOn() || message.act() == DialogueAct.GIVE_UP;
         if (movesOn && reply.move() == Move.CLOSE && now.hasAnother()) {
             observations.add(new Observation.MoveOn());

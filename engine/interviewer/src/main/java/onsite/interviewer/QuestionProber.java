@@ -67,14 +67,7 @@ record QuestionProber(QuestionSituation now) {
         if (asked.size() >= QUESTIONS_MAX) {
             return Optional.empty();
         }
-        Set<String> covered = new HashSet<>(turn.covered());
-        covered.addAll(now.covered());
-        if (!turn.equals(Turn.NONE) && turn.speech().isEmpty()) {
-            return prober(QUESTIONS_MAX)
-                    .next(asked, covered, turn.probe())
-                    .or(() -> openFollowUps(asked, covered).findFirst());
-        }
-        return byRule(asked, covered, text);
+        return byRule(asked, new HashSet<>(now.covered()), text);
     }
 
     private Optional<Probe> byRule(List<Probe> asked, Set<String> covered, String text) {
@@ -91,7 +84,8 @@ record QuestionProber(QuestionSituation now) {
             covered.addAll(StoryCues.covered(told));
         }
         List<Probe> heard = now.heardInLoop().get();
-        return Stream.concat(prober(PLAIN_PROBES_MAX).remaining(asked, covered).stream(), openFollowUps(asked, covered))
+        var prober = new Prober(now.question().type().rubric(), now.level(), PLAIN_PROBES_MAX);
+        return Stream.concat(prober.remaining(asked, covered).stream(), openFollowUps(asked, covered))
                 .min(Comparator.comparingInt(each ->
                         !told.isBlank() && ESSENTIAL.contains(each.topic()) ? 0 : Collections.frequency(heard, each)));
     }
@@ -102,10 +96,6 @@ record QuestionProber(QuestionSituation now) {
                 .filter(each -> asked.stream()
                         .noneMatch(before -> before.topic().equals(each.topic())
                                 || before.question().equals(each.question())));
-    }
-
-    private Prober prober(int limit) {
-        return new Prober(now.question().type().rubric(), now.level(), limit, true);
     }
 
     private boolean isStory() {

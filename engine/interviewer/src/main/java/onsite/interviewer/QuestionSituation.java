@@ -11,7 +11,7 @@ import onsite.rubrics.Turn.Probe;
 
 /// Everything that the interviewer's next line in a question round depends on, except for the candidate's message.
 ///
-/// @param covered the topics that a model has found dealt with
+/// @param covered the topics that a model found dealt with, in a round that began in an earlier version
 /// @param left on the round's clock; negative in overtime
 /// @param earlierStories those that the candidate told before in this round
 /// @param heardInLoop the probes so far in the whole loop, or in a round of its own

@@ -123,7 +123,7 @@ public final class WorkPolicy implements InterviewPolicy {
         if (movesOn(turn)) {
             return Optional.of(new WorkDiscussion(now).moveOn(message()).withFacts(turn.facts()));
         }
-        return rules().follow(turn).or(rules()::passOver).or(this::closingQuestion);
+        return rules().passOver().or(this::closingQuestion);
     }
 
     private boolean movesOn(Turn turn) {

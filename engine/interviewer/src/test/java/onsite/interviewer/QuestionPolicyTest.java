@@ -32,7 +32,7 @@ class QuestionPolicyTest {
                 () -> QuestionSituation.probesIn(transcript),
                 false,
                 false);
-        return new TurnLoop(new QuestionPolicy(now, said, true), model);
+        return new TurnLoop(new QuestionPolicy(now, said), model);
     }
 
     private TurnResult store(TurnResult turn) {

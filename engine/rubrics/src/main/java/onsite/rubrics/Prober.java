@@ -11,17 +11,16 @@ import onsite.exercise.interview.Level;
 import onsite.rubrics.Rubric.Criterion;
 import onsite.rubrics.Turn.Probe;
 
-/// Picks the interviewer's next question about an answer. It follows a model's claim for up to three levels, and falls
-/// back on the rubric's prepared probes, needed criteria first.
+/// Picks the interviewer's next question about an answer. It takes the rubric's prepared probes, needed criteria
+/// first. To replay an older conversation, it follows a model's claim for up to three levels.
 ///
 /// @param limit the most questions about one answer
-/// @param ownWords whether the model may word a question; in a coding round, a good one would be a free hint
-public record Prober(Rubric rubric, Level level, int limit, boolean ownWords) {
+public record Prober(Rubric rubric, Level level, int limit) {
     private static final int DEPTH_MAX = 3;
 
     /// @param asked the earlier questions about this answer, in order
     /// @param covered the topics that the candidate has dealt with, as of this turn
-    /// @param proposed the model's question, if there is a model
+    /// @param proposed a model's question, which only the messages of older design interviews have
     /// @return empty if nothing is left to ask
     public Optional<Probe> next(List<Probe> asked, Set<String> covered, Optional<Probe> proposed) {
         if (asked.size() >= limit) {
@@ -54,7 +53,7 @@ public record Prober(Rubric rubric, Level level, int limit, boolean ownWords) {
         String topic = proposed.topic();
         boolean fresh = depth(asked, topic) == 0 && !covered.contains(topic);
         List<String> questions = new ArrayList<>();
-        if (ownWords && !proposed.question().isEmpty()) {
+        if (!proposed.question().isEmpty()) {
             questions.add(proposed.question());
         }
         if (fresh) {

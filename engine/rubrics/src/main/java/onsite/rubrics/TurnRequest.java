@@ -6,14 +6,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.exercise.interview.Level;
@@ -45,19 +42,6 @@ public record TurnRequest(
     public static final String TOPICS = "topics";
 
     public static final String WORK = "work";
-
-    private static final String UNKNOWN = "unknown";
-    private static final String HINT = "hint";
-    private static final int QUESTION_WORDS_MAX = 30;
-    private static final int QUESTION_CHARACTERS_MAX = 300;
-
-    /// One sentence, so that no verdict or fact can come before the question.
-    private static final Pattern ONE_QUESTION = Pattern.compile("(?:(?![.?!]\\s)\\V)+\\?");
-
-    /// In digits or in words. "One" and "two" are too common in questions to count.
-    private static final Pattern NUMBER =
-            Pattern.compile("\\d+(?:[.,]\\d+)*|\\b(?:three|four|five|six|seven|eight|nine|ten|eleven|twelve|dozen"
-                    + "|(?:thir|fou?r|fif|six|seven|eigh|nine|twen)(?:teen|ty)|hundred|thousand|[mb]illion)(?=s?\\b)");
 
     /// Twice what the prompt allows. A longer reply is a lecture.
     private static final int SPEECH_WORDS_MAX = 80;
@@ -180,10 +164,22 @@ public record TurnRequest(
     /// @return empty if the reply isn't a turn at all
     public Optional<Turn> check(String reply) {
         // Nested objects count as replies, too, so these keys must come from the one that has the words.
-        JsonNode whole = JsonReplies.objectWith(reply, "say").orElse(MissingNode.getInstance());
-        return decision(reply)
-                .map(turn -> turn.noting(
-                        heard(whole.path("heard")), whole.path("moveOn").asBoolean()));
+        Optional<JsonNode> whole = JsonReplies.objectWith(reply, "say");
+        return whole.flatMap(object -> speech(reply)
+                .map(speech -> new Turn(
+                        knownFacts(reply),
+                        Optional.of(speech),
+                        heard(object.path("heard")),
+                        object.path("moveOn").asBoolean(),
+                        false)));
+    }
+
+    private List<String> knownFacts(String reply) {
+        JsonNode asked = JsonReplies.values(reply, List.of("facts")).getOrDefault("facts", MissingNode.getInstance());
+        return Resources.texts(asked).stream()
+                .filter(facts::containsKey)
+                .distinct()
+                .toList();
     }
 
     private List<Turn.Heard> heard(JsonNode notes) {
@@ -198,34 +194,6 @@ public record TurnRequest(
                 .filter(note -> Quotes.isEvidence(note.quote(), words))
                 .distinct()
                 .toList();
-    }
-
-    private Optional<Turn> decision(String reply) {
-        Map<String, JsonNode> given = JsonReplies.values(reply, List.of("facts", "say", "covered", "probe"));
-        if (given.isEmpty()) {
-            return Optional.empty();
-        }
-        JsonNode none = MissingNode.getInstance();
-        List<String> asked = Resources.texts(given.getOrDefault("facts", none));
-        List<String> words = conversation.stream().map(Exchange::candidate).toList();
-        Set<String> covered = given.getOrDefault("covered", none)
-                .propertyStream()
-                .filter(each -> topics.containsKey(each.getKey())
-                        && Quotes.isQuote(each.getValue().asText(), words))
-                .map(Map.Entry::getKey)
-                .collect(Collectors.toSet());
-        List<String> known =
-                asked.stream().filter(facts::containsKey).distinct().toList();
-        if (given.containsKey("say")) {
-            return speech(reply)
-                    .map(speech -> new Turn(known, false, false, covered, Optional.empty(), Optional.of(speech)));
-        }
-        return Optional.of(new Turn(
-                known,
-                asked.contains(UNKNOWN),
-                asked.contains(HINT),
-                covered,
-                probe(given.getOrDefault("probe", none), words)));
     }
 
     /// Empty if nobody would say the words aloud, or the model didn't count their help.
@@ -245,24 +213,5 @@ public record TurnRequest(
             return Optional.empty();
         }
         return Optional.of(new Turn.Speech(words, Integer.parseInt(help), topics.containsKey(topic) ? topic : ""));
-    }
-
-    private Optional<Turn.Probe> probe(JsonNode probe, List<String> words) {
-        String question = probe.path("ask").asText("").strip();
-        boolean usable = Quotes.isQuote(probe.path("quote").asText(""), words)
-                && question.length() <= QUESTION_CHARACTERS_MAX
-                && question.split("\\s+", -1).length <= QUESTION_WORDS_MAX
-                && ONE_QUESTION.matcher(question).matches()
-                && numbers(statement + "\n" + work + "\n" + conversation).containsAll(numbers(question));
-        return Optional.of(probe.path("topic").asText(""))
-                .filter(topics::containsKey)
-                .map(topic -> new Turn.Probe(topic, usable ? question : ""));
-    }
-
-    private static Set<String> numbers(String text) {
-        return NUMBER.matcher(text.toLowerCase(Locale.ROOT))
-                .results()
-                .map(MatchResult::group)
-                .collect(Collectors.toSet());
     }
 }

@@ -5,8 +5,8 @@
 /// the quotes, [Exam] checks the reader, and [Assessment] computes the vote. The rubrics, the prompts and the exam are
 /// resources.
 ///
-/// A model can also interview: [TurnRequest] lets it choose prepared facts and propose a question, and [Prober] decides
-/// what the interviewer asks next, with or without it.
+/// A model can also interview: [TurnRequest] lets it choose prepared facts and speak for itself. Without one, [Prober]
+/// decides what the interviewer asks next.
 ///
 /// Refuses a yes whose quote the candidate didn't say, and gives no vote to words that instruct the reader.
 @NullMarked

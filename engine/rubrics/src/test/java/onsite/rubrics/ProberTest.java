@@ -31,7 +31,7 @@ class ProberTest {
 
     @Test
     void withoutAModelNeededCriteriaComeFirstAndHigherLevelsNever() {
-        assertThat(interview(new Prober(STORY, Level.SENIOR, 20, true), Set.of("event"), _ -> Optional.empty()))
+        assertThat(interview(new Prober(STORY, Level.SENIOR, 20), Set.of("event"), _ -> Optional.empty()))
                 .extracting(Probe::topic)
                 .containsExactly(
                         "own", "principle", "result", "stakes", "difficulty", "ownership", "size", "reason", "lesson");
@@ -40,16 +40,14 @@ class ProberTest {
     @Test
     void aClaimIsFollowedForThreeLevelsAndThenLeft() {
         assertThat(interview(
-                        new Prober(STORY, Level.SENIOR, 4, true),
-                        Set.of("event"),
-                        n -> about("result", "Level " + n + "?")))
+                        new Prober(STORY, Level.SENIOR, 4), Set.of("event"), n -> about("result", "Level " + n + "?")))
                 .extracting(Probe::question)
                 .containsExactly("Level 0?", "Level 1?", "Level 2?", "Which part of that did you do yourself?");
     }
 
     @Test
     void anUnusableOrRepeatedQuestionGetsThePreparedOneOfItsLevel() {
-        var prober = new Prober(STORY, Level.SENIOR, 3, true);
+        var prober = new Prober(STORY, Level.SENIOR, 3);
 
         assertThat(interview(prober, Set.of(), _ -> about("result", "")))
                 .extracting(Probe::question)
@@ -65,19 +63,7 @@ class ProberTest {
 
     @Test
     void aCoveredTopicGoesOneLevelDeeper() {
-        assertThat(new Prober(STORY, Level.SENIOR, 3, true).next(List.of(), Set.of("result"), about("result", "")))
+        assertThat(new Prober(STORY, Level.SENIOR, 3).next(List.of(), Set.of("result"), about("result", "")))
                 .isEqualTo(about("result", STORY.deeper().getFirst()));
-    }
-
-    @Test
-    void aCodingRoundNeverUsesTheModelsWordsOrRepeatsAQuestion() {
-        assertThat(interview(
-                        new Prober(AnswerType.APPROACH.rubric(), Level.SENIOR, 20, false),
-                        Set.of(),
-                        _ -> about("works", "How about a heap?")))
-                .extracting(Probe::question)
-                .hasSize(8)
-                .doesNotHaveDuplicates()
-                .doesNotContain("How about a heap?");
     }
 }

@@ -26,7 +26,7 @@ final class BarriersTest {
                 "/search?q=cahce",
                 "/practice/kata",
                 "/practice/card",
-                "/problems?q=decimal&company=google",
+                "/problems?company=google",
                 "/problems?roadmap=trees",
                 "/roadmap",
                 "/lessons",

@@ -93,7 +93,7 @@ final class CatalogPagesTest {
     @Test
     void nameComesBeforeStatement(Stage stage) {
         try (Visit visit = stage.visit()) {
-            Page page = visit.open("/problems?q=distance").page();
+            Page page = visit.open("/search?q=distance").page();
             Locator problems = page.locator("#results li:has(a[href^='/problems/'])");
             assertThat(problems.first().locator(".name mark"))
                     .hasText(Pattern.compile("distance", Pattern.CASE_INSENSITIVE));

@@ -71,9 +71,9 @@ final class ListTest {
     @Test
     void nothingFoundIsSaid(Stage stage) {
         try (Visit visit = stage.visit()) {
-            visit.open("/problems?q=zzzz");
+            visit.open("/search?q=zzzz");
             assertThat(visit.page().locator("#results")).containsText("No results for “zzzz”");
-            visit.open("/problems?q=zzzz&difficulty=easy");
+            visit.open("/problems?topic=zzzz&difficulty=easy");
             assertThat(visit.page().locator("#results")).containsText("No matches");
         }
     }

@@ -154,12 +154,4 @@ final class OneEditorTest {
             assertThat(page).not().hasURL(Pattern.compile("hit-counter"));
         }
     }
-
-    @Test
-    void theOldAddressOfAnEditorialOpensTheSolution(Stage stage) {
-        try (Visit visit = stage.visit()) {
-            Page page = visit.open("/problems/two-sum#editorial").page();
-            assertThat(page.locator("#solution-panel")).isVisible();
-        }
-    }
 }

@@ -73,8 +73,7 @@ final class OwnModelTest {
             page.locator("#say").press("Enter");
             assertThat(page.getByText("tiny is thinking")).isVisible();
             page.locator("#say").fill("And then");
-            reply.complete(
-                    "{'probe': {'topic': 'data', 'quote': 'go with Postgres', 'ask': 'What if that table gets too large?'}}");
+            reply.complete("{'say': 'What if that table gets too large?', 'help': 0, 'topic': 'data'}");
 
             assertThat(page.locator(".by-model")).containsText("What if that table gets too large?");
             assertThat(page.locator("#say")).isFocused();

@@ -20,7 +20,7 @@ final class SystemTest {
     @Test
     void aKilledServerComesBack(Stage stage) {
         try (Visit visit = stage.visit()) {
-            Page page = visit.open("/problems?q=url+shortener").page();
+            Page page = visit.open("/search?q=url+shortener").page();
             page.locator("a[href='/systems/url-shortener']").click();
             visit.button("Start it").click();
             assertThat(page.locator("#throughput"))

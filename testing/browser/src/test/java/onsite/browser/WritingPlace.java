@@ -133,6 +133,7 @@ enum WritingPlace {
 
     private static String followingUp(Visit visit) {
         String round = visit.post("/mocks/single", "type=behavioral");
+        visit.post(round + "/answer", "item=0&aloud=yes"); // skips the introduction
         visit.post(round + "/answer", "item=0&text=Last+May,+prices+went+stale.+I+gave+each+a+version.");
         visit.post(round + "/end", "");
         String reading = "/read/round/" + round.substring(round.lastIndexOf('/') + 1);

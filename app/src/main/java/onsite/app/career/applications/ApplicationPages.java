@@ -64,10 +64,6 @@ public record ApplicationPages(AppContext app, Forecast forecast) implements Rou
 
     @Override
     public void addTo(RoutesConfig routes) {
-        // Legacy URLs:
-        routes.get("/process", context -> context.redirect(PATH));
-        routes.post("/process", app.withUser(this::add));
-        routes.post("/process/{id}", app.withUser(this::step));
         routes.get(PATH, context -> showBoard(app.user(context), context, ApplicationForm.on(app.today())));
         routes.post(PATH, app.withUser(this::add));
         new ApplicationImportPages(app).addTo(routes); // before the addresses with an id
@@ -292,27 +288,6 @@ public record ApplicationPages(AppContext app, Forecast forecast) implements Rou
         } else {
             toBoard(context, application.id());
         }
-    }
-
-    /// Handles the legacy form: the candidate passed or failed the stage. Idempotent.
-    private void step(UserContext user, Context context) {
-        TrackedApplication application = application(user, context);
-        Application now = application.now();
-        Application after = switch (FormParams.text(context, "outcome", 20)) {
-            case "passed" -> now.stage().next().map(now::at).orElse(now);
-            case "failed" -> now.ended(ApplicationOutcome.REJECTED);
-            default -> throw Refusals.invalid("No such outcome", "Use 'passed' or 'failed'.");
-        };
-        String stage = switch (FormParams.text(context, "stage", 60)) {
-            case "application" -> ApplicationStage.APPLIED.id();
-            case "committee" -> ApplicationStage.ONSITE.id();
-            case "start" -> ApplicationStage.SIGNED.id();
-            case String same -> same;
-        };
-        if (now.isOpen() && now.stage().id().equals(stage)) {
-            change(user, application, after);
-        }
-        toBoard(context, application.id());
     }
 
     /// Marks the planned task as done.

@@ -251,10 +251,8 @@ public final class AssistedSessionType implements SessionType<AssistedEvent, Ass
 
     private void allow(AssistedActions actions, Context context) {
         LanguageModelClient model = model(actions, context);
-        // The page only has the digest, because a group's address isn't for its members. A script may name the address.
-        String named = FormParams.field(context, "address");
-        if (!named.equals(model.server().serverDigest())
-                && !named.equals(model.server().consentAddress())) {
+        // The page only has the digest, because a group's address isn't for its members.
+        if (!FormParams.field(context, "address").equals(model.server().serverDigest())) {
             throw Refusals.conflict("Another model", "Your model has changed. Reload the page.");
         }
         actions.allow(model);

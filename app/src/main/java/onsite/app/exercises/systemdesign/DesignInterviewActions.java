@@ -38,9 +38,6 @@ record DesignInterviewActions(AppContext app, SerialTaskRunner simulations) {
     private static final int WORDS_MAX = 2_000;
 
     void addTo(RoutesConfig routes, SessionRunner<DesignEvent, DesignSession> runner) {
-
-        // Only redirects: pages that an earlier version showed may still post to it.
-        runner.post(routes, "/remark", (_, _) -> {});
         runner.post(routes, "/estimate", DesignInterviewActions::estimate);
         runner.post(routes, "/draw", (context, session) -> draw(session, text(context, "text")));
         runner.post(routes, "/note", DesignInterviewActions::note);

@@ -9,7 +9,6 @@ import onsite.app.platform.modelclient.ModelTurns;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.session.Session;
 import onsite.app.platform.store.SerialTaskRunner;
-import onsite.app.platform.web.FormParams;
 import onsite.interviewer.CandidateMessage;
 import onsite.interviewer.TurnLoop;
 import onsite.interviewer.TurnResult;
@@ -44,12 +43,7 @@ record DesignTurn(
         Duration left = Duration.ofMinutes(DesignSessionType.minutes(app.user(context), session))
                 .minus(now.used(app.now()));
         var policy = new DesignPolicy(
-                now,
-                left,
-                app.understanding(),
-                () -> simulations.inTurn(() -> DrawingCheck.of(now)),
-                said,
-                FormParams.field(context, "as"));
+                now, left, app.understanding(), () -> simulations.inTurn(() -> DrawingCheck.of(now)), said, "");
         return new TurnLoop(policy, model(policy.message()));
     }
 

@@ -80,10 +80,8 @@ public final class InterviewerTurn {
     }
 
     /// For a question round.
-    ///
-    /// @param follows whether the sender shows the interviewer's lines
-    public void hear(Utterance said, boolean follows) {
-        store(loop(new QuestionPolicy(situations.ofQuestion(request.question()), said, follows))
+    public void hear(Utterance said) {
+        store(loop(new QuestionPolicy(situations.ofQuestion(request.question()), said))
                 .reply());
     }
 
@@ -112,7 +110,7 @@ public final class InterviewerTurn {
         Optional<Brief> brief = mock.brief(round, item);
         if (brief.isEmpty()) {
             return mock.question(item)
-                    .map(question -> new QuestionPolicy(situations.ofQuestion(question), Utterance.PAUSE, true));
+                    .map(question -> new QuestionPolicy(situations.ofQuestion(question), Utterance.PAUSE));
         }
         // Every event restarts the round's clock.
         Instant active = Stream.concat(round.runningSince().stream(), work.editedAt().stream())

@@ -185,8 +185,8 @@ final class RoundNarration {
         Narrator.verdict(judged.judgement(), then).ifPresent(reply -> say(SaidLine.scripted(judged.seq(), id, reply)));
     }
 
-    /// A behavioral round begins with an introduction, which no reader sees. A script skips it by answering, and a
-    /// friend makes their own.
+    /// A behavioral round begins with an introduction, which no reader sees. An older round may begin with an answer
+    /// instead, and a friend makes their own.
     private void introduce() {
         if (has(OPENING)) {
             return;

@@ -130,7 +130,7 @@ public record Situations(MockUserContext mock, RoundState round, RoundExerciseSt
         return mock.brief(round, item)
                 .map(brief -> WorkPolicy.snapshot(ofWork(brief), facts(brief)))
                 .or(() -> mock.question(item)
-                        .map(question -> new QuestionPolicy(ofQuestion(question), Utterance.PAUSE, true).request()));
+                        .map(question -> new QuestionPolicy(ofQuestion(question), Utterance.PAUSE).request()));
     }
 
     private Transcript transcript(RoundState of, RoundExerciseState exercise) {

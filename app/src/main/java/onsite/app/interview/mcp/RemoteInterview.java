@@ -23,8 +23,6 @@ import onsite.exercise.text.HumanFormat;
 final class RemoteInterview {
     private static final Pattern ROUND = Pattern.compile("(?:/interview/session/|[?&]round=)([\\w-]+)");
 
-    private static final Pattern INTRODUCTION = Pattern.compile(
-            "(?i)(?:\\w+\\W+){0,4}(?:my name is|(?:i.m|i am|i.ve been) an? (?:\\S+ ){0,3}(?:engineer|developer))");
     private static final int LOOKS_MAX = 40;
 
     /// The form behind each action.
@@ -114,13 +112,7 @@ final class RemoteInterview {
             case DESIGN -> "/say";
             case ELSEWHERE, OVER -> throw new BadInputException(now.setup());
         };
-        Map<String, String> fields = new HashMap<>(Map.of("text", words, "turn", turn));
-        // An app may predate the introduction of a behavioral round, and begin with the story.
-        if (turn.contains("\"say\"")
-                || (!turn.contains("\"probe\"") && INTRODUCTION.matcher(words).lookingAt())) {
-            fields.put("talk", "yes");
-        }
-        post(now, form, fields);
+        post(now, form, Map.of("text", words, "turn", turn));
         if (briefing(round).item() == now.item()) {
             movedOn.remove(round);
         } else {

@@ -48,7 +48,7 @@ record AnswerDraftRoutes(MockContext mocks) implements Routes {
         mock.sessions().changed(request.round());
     }
 
-    /// For scripts, and pages without script.
+    /// For pages without script.
     private static void write(RoundExerciseRequest request) {
         String text = MockFormFields.text(request.context(), "text");
         Journal journal = request.mock().user().journal();

@@ -52,11 +52,6 @@ final class CandidateMessageRoutes implements Routes {
                 RoundActionRoutes.PATH + "complexity",
                 RoundExerciseRequest.form(mocks, CandidateMessageRoutes::complexity));
         routes.post(RoundActionRoutes.PATH + "observe", mocks.withUser(CandidateMessageRoutes::observe));
-        // A page from an earlier version may still post this.
-        routes.post(
-                RoundActionRoutes.PATH + "remark",
-                mocks.withUser(
-                        (mock, context) -> context.redirect(mock.round(context).address(), HttpStatus.SEE_OTHER)));
     }
 
     private static void ask(RoundExerciseRequest request) {
@@ -76,15 +71,8 @@ final class CandidateMessageRoutes implements Routes {
         }
     }
 
-    /// A script may say what its message is, in the field `as`.
     private static CandidateMessage message(Context context) {
-        CandidateMessage message = CandidateMessage.of(MockFormFields.required(context, "text", "a question"));
-        return switch (MockFormFields.text(context, "as")) {
-            case "" -> message;
-            case "ask" -> message.asQuestion();
-            case "explain" -> message.as(DialogueAct.STATEMENT);
-            default -> throw Refusals.invalid("Unknown kind of message", "The field 'as' must be ask or explain.");
-        };
+        return CandidateMessage.of(MockFormFields.required(context, "text", "a question"));
     }
 
     private static void checkLimit(RoundExerciseRequest request) {
@@ -126,8 +114,6 @@ final class CandidateMessageRoutes implements Routes {
         }
     }
 
-    /// A sender with the field `talk` also takes part in a behavioral round's introduction and closing.
-    ///
     /// With the field `notes`, the text comes from the page's box, whose content is saved as the notes. It stays
     /// there until the answer is stored, because the round may end while a model thinks.
     private static void answer(RoundExerciseRequest request) {
@@ -138,7 +124,6 @@ final class CandidateMessageRoutes implements Routes {
                 ? MockFormFields.required(context, "text", "your answer")
                 : MockFormFields.text(context, "text");
         boolean spoken = context.formParam("spoken") != null;
-        boolean follows = context.formParam("talk") != null;
         if (context.formParam("correct") != null) {
             int seq = MockFormFields.number(context, "correct");
             if (request.item().latestAsked().filter(each -> each.seq() == seq).isEmpty()) {
@@ -150,14 +135,14 @@ final class CandidateMessageRoutes implements Routes {
                     .filter(it -> it.topic() instanceof Topic.Unfinished)
                     .isPresent();
             request.add(new MockEvent.Withdrawn(request.index(), seq));
-            new InterviewerTurn(request.reloaded()).hear(Utterance.of(text, listening), follows);
+            new InterviewerTurn(request.reloaded()).hear(Utterance.of(text, listening));
             return;
         }
         boolean fromNotes = context.formParam("notes") != null && !spoken;
         if (fromNotes) {
             request.add(new MockEvent.Notes(request.index(), text));
         }
-        new InterviewerTurn(request).hear(Utterance.of(text, spoken), follows);
+        new InterviewerTurn(request).hear(Utterance.of(text, spoken));
         if (fromNotes) {
             emptyBox(request, text);
         }
@@ -192,7 +177,7 @@ final class CandidateMessageRoutes implements Routes {
         request.add(new MockEvent.Hint(request.index(), OptionalInt.of(next), false));
     }
 
-    /// For corrections on the page, and for apps and scripts. The complexity comes in fields of its own.
+    /// For corrections on the page, and for `onsite mcp`. The complexity comes in fields of its own.
     private static void approach(RoundExerciseRequest request) {
         Context context = request.context();
         Costs time = MockFormFields.text(context, "time").isEmpty() ? Costs.NONE : MockFormFields.time(request);

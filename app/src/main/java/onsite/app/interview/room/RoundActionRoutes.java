@@ -127,14 +127,13 @@ public record RoundActionRoutes(MockContext mocks) implements Routes {
         return new MockEvent.Test(request.index(), input, expected, trace);
     }
 
-    /// The page sends one `guess`. Scripts may send a grade for each criterion instead.
     private Optional<MockEvent> predict(Context context, RoundState round) {
         if (!round.ended() || round.guess().isPresent()) {
             throw Refusals.conflict("Not now", "You can guess only once, after the round.");
         }
-        Optional<Grade> guess = Grade.of(MockFormFields.text(context, "guess"));
-        Map<String, Grade> grades = guess.isPresent() ? Map.of() : MockFormFields.grades(context, mocks, round);
-        return Optional.of(new MockEvent.Predicted(OptionalInt.empty(), guess, grades));
+        Grade guess = Grade.of(MockFormFields.text(context, "guess"))
+                .orElseThrow(() -> Refusals.invalid("No guess", "Choose one of the votes on the page."));
+        return Optional.of(new MockEvent.Predicted(OptionalInt.empty(), Optional.of(guess), Map.of()));
     }
 
     private Optional<MockEvent> grade(Context context, RoundState round) {

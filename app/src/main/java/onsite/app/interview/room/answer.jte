@@ -9,7 +9,6 @@
 <form method="post" action="${view.address()}/${question.probed() ? "answer" : "notes"}" class="stack" id="notes-form"
       autocomplete="off" data-talk="${question.probed() ? "notes-help notes-actions talk-log" : null}"
       data-observe="${question.probed() ? view.address() + "/observe" : null}">
-  <input type="hidden" name="talk" value="yes">
   <input type="hidden" name="item" value="${view.round().item()}"><input type="hidden" name="notes" value="yes">
   <h2 id="notes-title">${question.probed() ? "Your answer" : "Your notes"}</h2>
   <p class="muted" id="notes-help" data-ungraded="${graded ? null : "true"}">
@@ -31,7 +30,6 @@
   @if(introducing)
   <form method="post" action="${view.address()}/answer">
     <input type="hidden" name="item" value="${view.round().item()}">
-    <input type="hidden" name="talk" value="yes">
     <button class="big" name="aloud" value="yes">Skip the introduction</button>
   </form>
   @else

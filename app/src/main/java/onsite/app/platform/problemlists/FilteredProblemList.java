@@ -2,7 +2,6 @@ package onsite.app.platform.problemlists;
 
 import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -11,7 +10,6 @@ import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.registry.ProblemQuery;
 import onsite.app.platform.registry.ProblemQuery.State;
 import onsite.app.platform.registry.TopicNames;
-import onsite.app.platform.search.ExerciseSearch;
 import onsite.catalog.ProblemCatalog;
 import onsite.catalog.guide.Roadmap;
 import onsite.exercise.Difficulty;
@@ -57,7 +55,7 @@ public record FilteredProblemList(
     }
 
     /// @param companies the options of the company filter
-    /// @param lists the options of the list filter; searching for a list's name also selects it
+    /// @param lists the options of the list filter
     public static FilteredProblemList of(
             ProblemQuery query,
             ProblemCatalog catalog,
@@ -65,30 +63,26 @@ public record FilteredProblemList(
             Function<Company, Optional<ProblemList>> listOfCompany,
             List<ProblemList> lists,
             ExerciseRegistry exercises,
-            ExerciseSearch search,
             SubmissionProgress progress) {
         Optional<Company> company = companies.stream()
                 .filter(each -> query.company().equals(Optional.of(each.slug().text())))
                 .findFirst();
         Optional<Roadmap.Topic> road =
                 query.roadmap().flatMap(id -> catalog.guide().roadmap().flatMap(map -> map.topic(id)));
-        Optional<ProblemList> searched = lists.stream()
-                .filter(each -> each.name().equalsIgnoreCase(query.text()))
-                .findFirst();
-        Optional<ProblemList> list = searched.or(() -> lists.stream()
+        Optional<ProblemList> list = lists.stream()
                 .filter(each -> query.list().equals(Optional.of(each.id())))
-                .findFirst());
-        List<Row> rows =
-                search.find(exercises.all(ExerciseId.PROBLEM), searched.isPresent() ? "" : query.text()).stream()
-                        .flatMap(found -> catalog.problem(found.exercise().id()).stream())
-                        .filter(problem -> fits(query, problem, progress))
-                        .filter(problem -> company.map(c -> isAsked(c, problem)).orElse(true))
-                        .filter(problem -> list.map(l -> l.problems().contains(problem.slug()))
-                                .orElse(true))
-                        .filter(problem -> road.map(t -> t.problems().contains(problem.slug()))
-                                .orElse(true))
-                        .map(problem -> new Row(problem.slug().text(), progress.state(problem.slug())))
-                        .toList();
+                .findFirst();
+        List<Row> rows = exercises
+                .all(ExerciseId.PROBLEM)
+                .flatMap(exercise -> catalog.problem(exercise.id()).stream())
+                .filter(problem -> fits(query, problem, progress))
+                .filter(problem -> company.map(c -> isAsked(c, problem)).orElse(true))
+                .filter(problem ->
+                        list.map(l -> l.problems().contains(problem.slug())).orElse(true))
+                .filter(problem ->
+                        road.map(t -> t.problems().contains(problem.slug())).orElse(true))
+                .map(problem -> new Row(problem.slug().text(), progress.state(problem.slug())))
+                .toList();
         Optional<ProblemList> shown = company.flatMap(listOfCompany).or(() -> list);
         Optional<ProblemList> own = lists.stream()
                 .filter(each -> each.kind() == ProblemList.Kind.PERSONAL)
@@ -113,11 +107,7 @@ public record FilteredProblemList(
                 || query.category().isPresent()
                 || road.isPresent()
                 || (company.isPresent() && list.isPresent());
-        boolean isSearched = list.filter(each -> each.name().equalsIgnoreCase(query.text()))
-                        .isPresent()
-                || problem.name().toLowerCase(Locale.ROOT).contains(query.text().toLowerCase(Locale.ROOT));
         return !needsMore
-                && isSearched
                 && (query.difficulty().isEmpty() || query.difficulty().equals(problem.difficulty()))
                 && query.state()
                         .map(state -> state == (isSolved ? State.SOLVED : State.NEW))

@@ -12,13 +12,12 @@ import onsite.exercise.Difficulty;
 import onsite.exercise.KebabCaseEnum;
 import onsite.exercise.Language;
 
-/// The problem filters in a URL. Invalid parameters are ignored, so an old bookmark still opens.
+/// The problem filters in a URL. Invalid parameters are ignored.
 ///
 /// @param language the one that a problem's state refers to; any when empty
 /// @param company a company's id
 /// @param list a well-known list's id
 /// @param roadmap a roadmap topic's id
-/// @param text the search text, see [ExerciseSearch]
 public record ProblemQuery(
         Optional<String> topic,
         Optional<Difficulty> difficulty,
@@ -27,8 +26,7 @@ public record ProblemQuery(
         Optional<Language> language,
         Optional<String> company,
         Optional<String> list,
-        Optional<String> roadmap,
-        String text) {
+        Optional<String> roadmap) {
     public static final String PATH = "/problems";
     public static final String RANDOM = "/random";
 
@@ -64,21 +62,11 @@ public record ProblemQuery(
                 parameter.apply("language").flatMap(Language::of),
                 parameter.apply("company").filter(c -> !c.isBlank()),
                 parameter.apply("list").filter(l -> !l.isBlank()),
-                parameter.apply("roadmap").filter(t -> !t.isBlank()),
-                parameter.apply("q").orElse("").strip());
+                parameter.apply("roadmap").filter(t -> !t.isBlank()));
     }
 
     public boolean filtered() {
         return parameters().values().stream().anyMatch(value -> !value.isEmpty());
-    }
-
-    /// Whether it only has search text, which the general search page handles.
-    public boolean onlySearches() {
-        return !text.isEmpty()
-                && parameters().values().stream()
-                                .filter(value -> !value.isEmpty())
-                                .count()
-                        == 1;
     }
 
     public String address() {
@@ -92,7 +80,6 @@ public record ProblemQuery(
 
     private Map<String, String> parameters() {
         Map<String, String> parameters = new LinkedHashMap<>();
-        parameters.put("q", text);
         parameters.put("topic", topic.orElse(""));
         parameters.put("difficulty", difficulty.map(Difficulty::id).orElse(""));
         parameters.put("category", category.map(Category::id).orElse(""));

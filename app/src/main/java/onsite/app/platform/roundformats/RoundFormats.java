@@ -9,7 +9,6 @@ import java.util.stream.Stream;
 import onsite.app.platform.rounds.RoundPlan;
 import onsite.app.platform.rounds.RoundRule;
 import onsite.exercise.interview.Round;
-import onsite.exercise.interview.RoundType;
 
 /// Every registered [RoundFormat].
 public record RoundFormats(List<RoundFormat> all) {
@@ -23,10 +22,8 @@ public record RoundFormats(List<RoundFormat> all) {
         }
     }
 
-    /// Also accepts the earlier spelling of a round type.
     public Optional<RoundFormat> named(String id) {
-        String current = RoundType.of(id).map(RoundType::id).orElse(id);
-        return all.stream().filter(format -> format.id().equals(current)).findFirst();
+        return all.stream().filter(format -> format.id().equals(id)).findFirst();
     }
 
     public List<String> ids() {

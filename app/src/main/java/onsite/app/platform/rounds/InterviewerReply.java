@@ -13,7 +13,7 @@ import onsite.interviewer.TurnResult;
 /// The interviewer's reply, stored with the candidate's message. The components are the stored fields.
 ///
 /// @param facts the numbers of the prepared questions that it answers
-/// @param covered the topics that a model found dealt with
+/// @param covered the topics that a model found dealt with; only earlier versions stored any
 /// @param model that worded it; empty for the built-in interviewer
 /// @param failure why the model in Setup didn't decide; may be empty
 /// @param correctable whether the candidate may turn the message from a question into an explanation, or back
@@ -56,7 +56,7 @@ public record InterviewerReply(
         var spoken = new Spoken(reply.move(), reply.topic(), reply.answer(), reply.words(), reply.help(), plan);
         return new InterviewerReply(
                 reply.factNumbers(),
-                turn.heard().covered(),
+                List.of(),
                 reply.model(),
                 turn.failure(),
                 true,

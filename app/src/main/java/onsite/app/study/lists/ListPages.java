@@ -112,18 +112,11 @@ public final class ListPages implements Routes {
     private void list(UserContext user, Context context, String kind) {
         PracticeArea area = PracticeArea.all(user.exercises()).stream()
                 .filter(each -> each.kinds().contains(kind))
+                .filter(each -> each.address().equals(context.path().replaceFirst("/$", "")))
                 .findFirst()
                 .orElseThrow(() -> Refusals.notFound(
                         "Nothing to practice here", "The Practice page lists every kind of exercise."));
-        if (!area.address().equals(context.path().replaceFirst("/$", ""))) {
-            context.redirect(area.address(), HttpStatus.SEE_OTHER);
-            return;
-        }
         Optional<ProblemQuery> query = kind.equals(ExerciseId.PROBLEM) ? Optional.of(query(context)) : Optional.empty();
-        if (query.filter(ProblemQuery::onlySearches).isPresent()) {
-            context.redirect(SearchPages.address(query.orElseThrow().text()), HttpStatus.SEE_OTHER);
-            return;
-        }
         // A plan that follows a company's list links to it by its id.
         Optional<ProblemList> ofCompany = query.flatMap(ProblemQuery::list)
                 .filter(Slug::isSlug)
@@ -207,7 +200,6 @@ public final class ListPages implements Routes {
                 Stream.concat(lists.stream(), ProblemList.personal(user.journal()).stream())
                         .toList(),
                 user.exercises(),
-                app.search(),
                 progress.submitted());
     }
 

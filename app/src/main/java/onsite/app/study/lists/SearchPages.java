@@ -77,7 +77,7 @@ public final class SearchPages implements Routes {
                 .toList();
     }
 
-    static String address(String text) {
+    private static String address(String text) {
         return FormParams.address(PATH, Map.of("q", text));
     }
 

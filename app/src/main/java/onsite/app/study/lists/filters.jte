@@ -14,7 +14,6 @@
       </select>
     </label>
     @endfor
-    <input type="hidden" name="q" value="${query.text()}">
     <input type="hidden" name="roadmap" value="${query.roadmap().orElse("")}">
     <input type="hidden" name="category" value="${query.category().map(category -> category.id()).orElse("")}">
     <noscript><button>Filter</button></noscript>

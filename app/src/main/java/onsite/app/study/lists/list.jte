@@ -40,7 +40,6 @@
       @endif
       @if(view.filtered() && view.isEmpty())
       <div id="count">@template.platform.web.empty(title = "No matches", text = "No problem matches all of these filters. Try removing one.")</div>
-      @if(problems != null && !problems.query().text().isBlank())@template.study.lists.paste-offer(text = problems.query().text())@endif
       @endif
       <div class="folds">
         @if(view.path().isPresent())@template.study.lists.path(view = view.path().get())@endif

@@ -5,21 +5,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.LocalDate;
 import java.util.Optional;
 import onsite.app.platform.text.Json;
-import onsite.coach.loop.InterviewSkillArea;
-import onsite.coach.plan.DifficultyCounts;
 import onsite.coach.plan.Plan;
 import onsite.coach.plan.PlanDay;
 import onsite.coach.plan.StudySession;
 import onsite.exercise.ExerciseId;
 
-/// Serializes a plan as JSON, which scripts rely on. `goals` and `discipline` remain for backward compatibility.
+/// Serializes a plan as JSON.
 public final class PlanJson {
-
-    /// How many problems fit into 84 hours of coding.
-    private static final DifficultyCounts USUAL = new DifficultyCounts(60, 60, 20);
-
-    private static final double USUAL_MINUTES = 84 * 60;
-
     private PlanJson() {}
 
     public static ObjectNode of(Plan plan, Optional<ProblemListProgress> list) {
@@ -37,7 +29,6 @@ public final class PlanJson {
         node.put("minutesADay", plan.target().minutesADay());
         node.put("studyDays", plan.days().size());
         node.put("minutes", plan.minutes());
-        node.set("goals", Json.MAPPER.valueToTree(goals(plan)));
         node.set("planned", Json.MAPPER.valueToTree(plan.planned()));
         list.ifPresent(each -> node.set("list", Json.MAPPER.valueToTree(each)));
         node.set("standing", Json.MAPPER.valueToTree(plan.standing()));
@@ -45,19 +36,6 @@ public final class PlanJson {
         ArrayNode days = node.putArray("days");
         plan.days().forEach(day -> days.add(day(day)));
         return node;
-    }
-
-    /// How many problems fit into the time for coding.
-    private static DifficultyCounts goals(Plan plan) {
-        int minutes = plan.days().stream()
-                .flatMap(day -> day.sessions().stream())
-                .filter(session -> InterviewSkillArea.of(session.round()) == InterviewSkillArea.CODING)
-                .mapToInt(StudySession::minutes)
-                .sum();
-        double part = minutes / USUAL_MINUTES;
-        return new DifficultyCounts(
-                (int) Math.round(USUAL.easy() * part), (int) Math.round(USUAL.medium() * part), (int)
-                        Math.round(USUAL.hard() * part));
     }
 
     /// @param day empty on a day off
@@ -85,8 +63,6 @@ public final class PlanJson {
         ObjectNode node = Json.MAPPER.createObjectNode();
         node.put("kind", session.kind().id());
         node.put("round", session.round().id());
-        InterviewSkillArea discipline = InterviewSkillArea.of(session.round());
-        node.put("discipline", discipline == InterviewSkillArea.BEHAVIORAL ? "behavioural" : discipline.id());
         node.put("title", session.title());
         node.put("minutes", session.minutes());
         node.set(

@@ -205,27 +205,6 @@ class ApplicationsTest {
     }
 
     @Test
-    void theOldAddressLeadsToTheBoard() throws Exception {
-        assertThat(api.get("/process").headers().firstValue("Location")).contains("/applications");
-    }
-
-    @Test
-    void formsOfOlderVersionsStillWork() throws Exception {
-        String added = send("/process", Map.of("company", "Acme"))
-                .headers()
-                .firstValue("Location")
-                .orElseThrow();
-        String acme = added.replaceFirst(".*changed=", "/process/");
-
-        send(acme, Map.of("stage", "application", "outcome", "passed"));
-        send(acme, Map.of("stage", "application", "outcome", "passed")); // a second click
-        assertThat(column("screen")).containsExactly("Acme");
-
-        send(acme, Map.of("stage", "screen", "outcome", "failed"));
-        assertThat(body("/applications")).contains("Rejected after phone screen");
-    }
-
-    @Test
     void anApplicationThatEndedIsKeptApart() throws Exception {
         String meta = apply("Meta");
         move(meta, "screen");

@@ -236,14 +236,15 @@ final class AssistedTest {
                             """));
             // The same server, under an address that Onsite takes for another computer.
             String address = chat.address().replace("127.0.0.1", "[::ffff:127.0.0.1]");
-            settings.use(new LlmEndpoint(URI.create(address), "tiny", ""));
+            var remote = new LlmEndpoint(URI.create(address), "tiny", "");
+            settings.use(remote);
             assertThat(api.get(round).body()).contains("which is another computer");
             assertThat(api.form(round + "/ask", fields("text", "Help", "model", "yes"))
                             .body())
                     .contains("allowed Onsite to send your code");
             assertThat(chat.requests()).isEmpty();
 
-            move("allow", "address", address);
+            move("allow", "address", remote.serverDigest());
             open(SMALL, "carry-over");
             String page = move("ask", "text", "Pay them all", "model", "yes");
             assertThat(page).contains("Assistant (AI: tiny)", "A change to Payouts.java");
@@ -266,9 +267,11 @@ final class AssistedTest {
         var settings = new LanguageModelSettings(home);
         try (var chat = new ChatServer()) {
             chat.behave(_ -> ChatServer.saying("Hello."));
-            settings.use(new LlmEndpoint(URI.create(chat.address()), "gpt-oss:120b-cloud", ""));
+            var local = new LlmEndpoint(URI.create(chat.address()), "tiny", "");
+            var cloud = new LlmEndpoint(URI.create(chat.address()), "gpt-oss:120b-cloud", "");
+            settings.use(cloud);
             assertThat(api.get(round).body()).contains("cloud (through 127.0.0.1", "which is another computer.");
-            assertThat(api.form(round + "/allow", fields("address", chat.address()))
+            assertThat(api.form(round + "/allow", fields("address", local.serverDigest()))
                             .body())
                     .contains("Your model has changed");
             assertThat(api.form(round + "/ask", fields("text", "Help", "model", "yes"))
@@ -276,7 +279,7 @@ final class AssistedTest {
                     .contains("allowed Onsite to send your code");
             assertThat(chat.requests()).isEmpty();
 
-            move("allow", "address", chat.address() + "#cloud");
+            move("allow", "address", cloud.serverDigest());
             move("ask", "text", "Help", "model", "yes");
             assertThat(chat.requests()).hasSize(1);
         } finally {

@@ -90,7 +90,7 @@ class PastedQuestionsTest {
 
     /// Returns the interviewer's reply.
     private String say(String round, String text) throws Exception {
-        send(round + "/answer", Map.of("item", "0", "talk", "yes", "text", text));
+        send(round + "/answer", Map.of("item", "0", "text", text));
         return page(round).select("#talk-log .latest .prose").text();
     }
 
@@ -246,10 +246,6 @@ class PastedQuestionsTest {
     void listsAndAnInterviewsPageOfferPasting() throws Exception {
         prepareForMeta();
 
-        assertThat(page("/problems?difficulty=easy&q=zebra+crossing")
-                        .select("#paste-offer a")
-                        .attr("href"))
-                .isEqualTo("/paste?text=zebra+crossing");
         assertThat(page(page("/today").expectFirst("#next-interview").attr("href"))
                         .select("a[href=/paste]"))
                 .hasSize(1);

@@ -46,7 +46,7 @@ class QuestionRoundTest {
     /// The page from the candidate's message on.
     private static String say(String round, String text, Map<String, String> more) throws Exception {
         Map<String, String> fields = new HashMap<>(more);
-        fields.putAll(Map.of("item", "0", "talk", "yes", "notes", "yes", "text", text));
+        fields.putAll(Map.of("item", "0", "notes", "yes", "text", text));
         String page = api.get(post(round + "/answer", fields)).body();
         return RecordedVersion.readable(page.substring(page.lastIndexOf("id=\"said-")));
     }

@@ -120,7 +120,7 @@ class ResumePagesTest {
     }
 
     private void say(String round, int item, String text) throws Exception {
-        page(post(round + "/answer", Map.of("item", String.valueOf(item), "talk", "yes", "text", text)));
+        page(post(round + "/answer", Map.of("item", String.valueOf(item), "text", text)));
     }
 
     /// Searches a new export, and the bytes of the database's files. A failure shows only the text around a match.

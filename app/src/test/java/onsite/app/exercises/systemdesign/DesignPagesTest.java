@@ -146,7 +146,7 @@ class DesignPagesTest {
         post(room + "/go", Map.of("step", "deep-dive"));
         assertThat(page(room)).contains("Run it").doesNotContain("Question 1 of 6");
         post(room + "/run", Map.of("errors", "0", "latency", "25"));
-        post(room + "/say", Map.of("text", "The other machine takes over.", "as", "explain"));
+        post(room + "/say", Map.of("text", "The other machine takes over."));
         post(room + "/note", Map.of("api", "DELETE /everything"));
         post(room + "/note", Map.of("data", "One Excel sheet"));
         // Other tests leave their scores on this page.
@@ -206,15 +206,15 @@ class DesignPagesTest {
     }
 
     @Test
-    void theCandidateSaysWhatAMessageIsUnlessAnAppDecides() throws Exception {
+    void theWordingSaysWhatAMessageIsUnlessAnAppDecides() throws Exception {
         String room = post("/design/url-shortener", Map.of());
-        post(room + "/say", Map.of("text", "Links will expire at some point.", "as", "auto"));
+        post(room + "/say", Map.of("text", "Links will expire at some point."));
         assertThat(page(room)).contains("Interviewer Okay.").doesNotContain("five years");
-        post(room + "/say", Map.of("text", "Do links expire", "as", "ask"));
-        post(room + "/say", Map.of("text", "Cash?", "turn", "{\"facts\": [\"budget\"]}"));
+        post(room + "/say", Map.of("text", "Do links expire?"));
+        post(room + "/say", Map.of("text", "Cash?", "turn", "{\"facts\": [\"budget\"], \"say\": \"\"}"));
         post(room + "/say", Map.of("text", "I'd use Postgres.", "turn", """
-                {"probe": {"topic": "data", "quote": "use Postgres", "ask": "Why <b>that</b> one?"}}"""));
-        assertThat(api.get(post(room + "/remark", Map.of())).body())
+                {"say": "Why <b>that</b> one?", "help": 0, "topic": "data"}"""));
+        assertThat(api.get(room).body())
                 .contains(
                         "five years", "a month for servers.", "Interviewer (AI: your assistant)", "Why &lt;b&gt;that");
     }
@@ -367,7 +367,7 @@ class DesignPagesTest {
                 "abuse",
                 "duplicates",
                 "one-region")) {
-            say(room, Map.of("text", "And " + fact + "?", "as", "explain", "turn", "{\"facts\": [\"" + fact + "\"]}"));
+            say(room, Map.of("text", "And " + fact + "?", "turn", "{\"facts\": [\"" + fact + "\"], \"say\": \"\"}"));
         }
         double links = links(room);
         post(room + "/estimate", Map.of("id", "requests", "text", links + " * 101 / 86400 * 2"));
@@ -383,7 +383,7 @@ class DesignPagesTest {
             if (page(room).contains("Tell the interviewer what you expect")) {
                 post(room + "/run", Map.of("errors", "0", "latency", "25"));
             }
-            say(room, Map.of("text", "The other machine takes over.", "as", "explain"));
+            say(room, Map.of("text", "The other machine takes over."));
             post(room + "/next", Map.of());
         }
         post(room + "/note", Map.of("api", "POST /links", "data", "links, by code"));
@@ -404,13 +404,7 @@ class DesignPagesTest {
     private static void help(String room, String words, int level) throws Exception {
         say(
                 room,
-                Map.of(
-                        "text",
-                        "Here is my idea.",
-                        "as",
-                        "explain",
-                        "turn",
-                        "{\"say\": \"%s\", \"help\": %d}".formatted(words, level)));
+                Map.of("text", "Here is my idea.", "turn", "{\"say\": \"%s\", \"help\": %d}".formatted(words, level)));
     }
 
     @Test
@@ -495,7 +489,7 @@ class DesignPagesTest {
         post(room + "/edit", Map.of("what", "move", "pin", "yes", "at", "web", "x", "4321", "y", "7"));
         assertThat(api.get(room).body()).contains("Tell the interviewer what you expect", "translate(4321 7)");
         post(room + "/run", Map.of("errors", "0", "latency", "25"));
-        post(room + "/say", Map.of("text", "The other machine takes over.", "as", "explain"));
+        post(room + "/say", Map.of("text", "The other machine takes over."));
         post(room + "/end", Map.of());
         post(room + "/guess", Map.of("guess", "yes"));
 

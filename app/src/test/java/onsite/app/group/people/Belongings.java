@@ -235,7 +235,7 @@ final class Belongings {
 
     private void jobSearch() throws Exception {
         send("/applications", Map.of("company", PRIVATE));
-        own(idOn("/applications", "/applications/"), List.of("/applications/{id}", "/process/{id}"));
+        own(idOn("/applications", "/applications/"), List.of("/applications/{id}"));
         send("/offers", Map.of("company", PRIVATE, "base", "180K"));
         own(idOn("/offers", "/offers/"), List.of("/offers/{id}"));
         send("/pay", Map.of("company", PRIVATE, "total", "250K"));

@@ -74,12 +74,16 @@ class GroupModelTest {
         member.form("/language-model/offer", Map.of("server", server, "answer", "yes"));
     }
 
-    private static String ask(ApiClient member) throws Exception {
-        String round = URI.create(member.form("/interview/two-sum", Map.of())
+    private static String begin(ApiClient member) throws Exception {
+        return URI.create(member.form("/interview/two-sum", Map.of())
                         .headers()
                         .firstValue("Location")
                         .orElseThrow())
                 .getPath();
+    }
+
+    private static String ask(ApiClient member) throws Exception {
+        String round = begin(member);
         member.form(round + "/ask", Map.of("item", "0", "text", QUESTION));
         return Jsoup.parse(member.get(round).body()).text();
     }
@@ -100,9 +104,7 @@ class GroupModelTest {
                 .isEmpty();
 
         useModel(chat.address() + "/other");
-        assertThat(ada.form("/comments", Map.of("question", "Why?", "answer", QUESTION))
-                        .statusCode())
-                .isEqualTo(409);
+        assertThat(ask(ada)).doesNotContain("Tell me more.");
         assertThat(chat.requests()).hasSize(1);
         assertThat(ada.form("/language-model/offer", Map.of()).body()).contains("Use the model");
     }
@@ -119,15 +121,17 @@ class GroupModelTest {
                 home.resolve("group/language-model.properties"),
                 Files.createDirectories(otherHome.resolve("group")).resolve("language-model.properties"));
 
+        String round = begin(ada);
         try (TestGroup second = group.secondServer(otherHome);
                 var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             List<ApiClient> clients = List.of(ada, second.signedIn("Ada"));
-            Map<String, String> question = Map.of("question", "Why?", "answer", QUESTION);
+            Map<String, String> question = Map.of("item", "0", "text", QUESTION);
             threads.invokeAll(IntStream.range(0, 10)
-                    .<Callable<Object>>mapToObj(i -> () -> clients.get(i % 2).form("/comments", question))
+                    .<Callable<Object>>mapToObj(i -> () -> clients.get(i % 2).form(round + "/ask", question))
                     .toList());
         }
         assertThat(chat.requests()).hasSize(3);
+        ada.form(round + "/end", Map.of());
         assertThat(ada.form("/tutor/two-sum", Map.of("text", QUESTION)).body()).contains("3 requests");
         assertThat(ask(ada)).contains("used today's 3 requests");
 

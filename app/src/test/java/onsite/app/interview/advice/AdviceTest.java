@@ -212,9 +212,7 @@ class AdviceTest {
                 room + "/say",
                 Map.of(
                         "text",
-                        "My API: POST /links takes the long URL and returns a code, and GET /code redirects with a 302.",
-                        "as",
-                        "explain"));
+                        "My API: POST /links takes the long URL and returns a code, and GET /code redirects with a 302."));
         rounds.post(
                 room + "/draw",
                 Map.of(

@@ -89,6 +89,7 @@ public record PracticeRounds(ApiClient api, MovedClock clock) {
         RoundClient round;
         do {
             round = new RoundClient(api, post("/mocks/single", Map.of("type", "behavioral")));
+            round.post("answer", Map.of("aloud", "yes")); // skips the introduction
             round.post("answer", Map.of("text", story, "notes", "yes"));
             round.post("answer", Map.of("text", "Customers would have paid too much.", "notes", "yes"));
             post(round.address() + "/end", Map.of());

@@ -147,9 +147,9 @@ class StoredConversationTest {
     void aCorrectedIntroductionStillComesBeforeTheQuestion() throws Exception {
         add(RoundPlan.single(RoundType.BEHAVIORAL, ExerciseId.question(new Slug("led-a-project")), 20)
                 .withCurrentRules());
-        post(round + "/answer", Map.of("item", "0", "talk", "yes", "text", "I build payment cisterns."));
+        post(round + "/answer", Map.of("item", "0", "text", "I build payment cisterns."));
         page(round);
-        post(round + "/answer", Map.of("item", "0", "talk", "yes", "text", "I build payment systems.", "correct", "1"));
+        post(round + "/answer", Map.of("item", "0", "text", "I build payment systems.", "correct", "1"));
 
         assertThat(page(round).select("#talk-log > div").eachAttr("id"))
                 .containsExactly("introduction", "said-3", "reply-3", "opening");

@@ -106,6 +106,7 @@ class EarnedPraiseTest {
         /// Ignores the interviewer's first probe.
         static Round told(String question, String story, int minutes) throws Exception {
             Round round = begin(RoundType.BEHAVIORAL, "question:" + question);
+            post(round.address() + "/answer", Map.of("item", "0", "aloud", "yes")); // skips the introduction
             post(round.address() + "/answer", Map.of("item", "0", "text", story));
             CLOCK.pass(Duration.ofMinutes(minutes));
             round.end();
@@ -253,6 +254,7 @@ class EarnedPraiseTest {
     void aSecondRoundAtTheSameTimeVoidsAPass() throws Exception {
         Round round = Round.begin(RoundType.BEHAVIORAL, "question:made-it-simpler");
         Round.told("made-it-simpler", TRIVIAL, 1).waive();
+        post(round.address() + "/answer", Map.of("item", "0", "aloud", "yes")); // skips the introduction
         post(round.address() + "/answer", Map.of("item", "0", "text", STORY));
         round.end();
 

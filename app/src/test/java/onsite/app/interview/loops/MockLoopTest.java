@@ -376,11 +376,13 @@ class MockLoopTest {
                 "grade.problem-solving", "no",
                 "grade.technical-competency", "strong-yes",
                 "grade.testing", "strong-no");
-        assertThat(form(session + "/predict", Map.of("grade.testing", "yes")).body())
-                .contains("Choose a grade for Communication");
-        began(form(session + "/predict", grades));
+        assertThat(form(session + "/predict", Map.of()).statusCode()).isEqualTo(422);
+        began(form(session + "/predict", Map.of("guess", "no")));
         assertThat(get(session).body()).contains("You asked about the problem first.", "Grade yourself");
-        assertThat(form(session + "/predict", grades).statusCode()).isEqualTo(409);
+        assertThat(form(session + "/predict", Map.of("guess", "yes")).statusCode())
+                .isEqualTo(409);
+        assertThat(form(session + "/grade", Map.of("grade.testing", "yes")).body())
+                .contains("Choose a grade for Communication");
         began(form(session + "/grade", grades));
         assertThat(select(session, "#score").text()).isEqualTo("Not enough to tell");
         assertThat(get(session).body())

@@ -126,8 +126,15 @@ class McpTest {
         }
     }
 
+    /// After the introduction.
     private static Round behavioral() {
-        return Round.of(call("start_round", Map.of("kind", "behavioral")));
+        Round round = Round.of(call("start_round", Map.of("kind", "behavioral")));
+        introduce(round);
+        return round;
+    }
+
+    private static void introduce(Round round) {
+        assertThat(round.say("Sure. I'm a backend engineer at a bakery.")).contains("Let's get started.");
     }
 
     @Test
@@ -166,10 +173,9 @@ class McpTest {
     @Test
     void aBehavioralRoundGetsItsVoteOnceTheCandidateHasConfirmedTheirWords() throws Exception {
         Round round = behavioral();
-        var probe = Map.of("topic", "own", "quote", "each price a version", "ask", "Where did you keep it?");
-        assertThat(call("say", Map.of("round", round.id(), "words", STORY, "turn", Map.of("probe", probe))))
-                .as("the question, which the story has skipped ahead to, and the probe")
-                .matches("Interviewer: .+\n\nInterviewer: Where did you keep it\\?");
+        var turn = Map.of("say", "Where did you keep it?", "help", 0, "topic", "own");
+        assertThat(call("say", Map.of("round", round.id(), "words", STORY, "turn", turn)))
+                .isEqualTo("Interviewer: Where did you keep it?");
 
         String request = round.end();
         assertThat(call(
@@ -203,7 +209,6 @@ class McpTest {
     @Test
     void anIntroductionIsNotReadAsTheStory() {
         Round round = behavioral();
-        assertThat(round.say("Sure. I'm a backend engineer at a bakery.")).contains("Let's get started.");
         round.say(STORY);
 
         assertThat(round.end()).contains(STORY).doesNotContain("at a bakery");
@@ -377,6 +382,9 @@ class McpTest {
         } else if (screen.contains("- estimate:")) {
             design(round);
         } else {
+            if (screen.contains("about yourself")) {
+                introduce(round);
+            }
             assertThat(round.say(STORY)).startsWith("Interviewer: ");
         }
     }
@@ -399,7 +407,7 @@ class McpTest {
                                 "words",
                                 "How big can it get?",
                                 "turn",
-                                Map.of("facts", List.of("1000")))))
+                                Map.of("facts", List.of("1000"), "say", ""))))
                 .contains("rely on");
         boolean isCache = problem.endsWith("lru-cache");
         String time = isCache ? "1" : "n";

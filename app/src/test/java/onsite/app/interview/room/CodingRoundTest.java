@@ -180,10 +180,9 @@ class CodingRoundTest {
     }
 
     @Test
-    void aScriptMaySayWhatAMessageIsAndCorrectIt() throws Exception {
+    void theLatestMessageCanBeTurnedIntoAQuestion() throws Exception {
         String round = round();
-        began(api.form(round + "/ask", Map.of("item", "0", "text", "max size", "as", "ask")));
-        assertThat(latest(round)).contains("what you can rely on");
+        assertThat(say(round, "What's the max size?")).contains("what you can rely on");
 
         say(round, "input sorted");
         began(api.form(round + "/ask", Map.of("item", "0", "correct", "2")));
@@ -192,9 +191,6 @@ class CodingRoundTest {
         assertThat(select(round, "[data-explained]")).isEmpty();
         assertThat(api.form(round + "/ask", Map.of("item", "0", "correct", "2")).statusCode())
                 .isEqualTo(409);
-        assertThat(api.form(round + "/ask", Map.of("item", "0", "text", "Hm", "as", "sing"))
-                        .statusCode())
-                .isEqualTo(422);
     }
 
     @Test
@@ -209,6 +205,7 @@ class CodingRoundTest {
     @Test
     void anAnswerGetsPreparedProbesAndUnsentTextCounts() throws Exception {
         String round = began(api.form("/mocks/single", Map.of("type", "behavioral")));
+        began(api.form(round + "/answer", Map.of("item", "0", "aloud", "yes"))); // skips the introduction
         began(api.form(round + "/answer", Map.of("item", "0", "text", "We shipped it late.", "notes", "yes")));
         assertThat(latest(round)).contains("Which part of that did you do yourself?");
         assertThat(page(round)).containsOnlyOnce("We shipped it late.");
@@ -232,11 +229,12 @@ class CodingRoundTest {
     @Test
     void theInterviewerSaysWhenItHasNoMoreQuestions() throws Exception {
         String round = began(api.form("/mocks/single", Map.of("type", "behavioral")));
+        began(api.form(round + "/answer", Map.of("item", "0", "aloud", "yes"))); // skips the introduction
         for (int i = 0; i < 7; i++) {
             began(api.form(round + "/answer", Map.of("item", "0", "aloud", "yes")));
         }
 
-        assertThat(latest(round)).contains("I have no more questions");
+        assertThat(page(round)).containsOnlyOnce("I have no more questions");
     }
 
     @Test
@@ -300,12 +298,12 @@ class CodingRoundTest {
         assertThat(page(round)).doesNotContain("as fast as expected", "You said O(n)");
         api.form(round + "/complexity", Map.of("item", "0", "time", "n", "space", "n"));
         assertThat(latest(round)).as("the follow-up stays open").isEqualTo("Okay.");
-        began(api.form(round + "/ask", Map.of("item", "0", "text", "Two pointers if it's sorted?", "as", "explain")));
+        say(round, "I'd use two pointers if it's sorted.");
         assertThat(say(round, "I'd sort it on disk.")).contains("That's all from me");
         assertThat(page(round)).doesNotContain("go ahead", "Do you mean");
         debrief(round, "yes");
         assertThat(page(round.replace("/interview/session/", "/read/round/") + "/friend"))
-                .containsSubsequence("One more question", "Two pointers if it's sorted?");
+                .containsSubsequence("One more question", "two pointers if it's sorted.");
     }
 
     @Test

@@ -37,7 +37,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 class KeptFactsTest {
     /// Practice used to name a few exercises of each kind. Its tiles lead to the lists that do.
     private static final Map<String, List<String>> BEHIND_TILES =
-            Map.of("/practice", List.of("/practice/own", "/practice/story"));
+            Map.of("/practice", List.of("/problems", "/questions"));
+
+    /// Today's address of each recorded page that has moved.
+    private static final Map<String, String> MOVED = Map.of("/process", "/applications");
+
+    /// Fields of the plan that only followed from others.
+    static final List<String> DROPPED = List.of("goals", "discipline");
 
     /// A page only showed this as the preview of its recommended next step, which is the planner's choice. The
     /// story's own pages are checked for the same text. The plan only had the words of a typed name as the title
@@ -103,7 +109,7 @@ class KeptFactsTest {
 
         for (String command : List.of("stats", "plan", "today")) {
             String now = RecordedVersion.run(home, content, command, "--json").out();
-            JsonNode then = recorded.json(command + ".json");
+            JsonNode then = without(DROPPED, recorded.json(command + ".json"));
             assertThat(fields(new ObjectMapper().readTree(now), "")).containsAll(fields(then, ""));
             RecordedJson.differences(command.equals("stats") ? then : withoutChoices(then), now)
                     .forEach(difference -> lost.add(command + ": " + difference));
@@ -126,7 +132,7 @@ class KeptFactsTest {
             String page = "";
             for (String line : recorded.text("pages.txt").split("\n")) {
                 if (line.startsWith("/")) {
-                    address = line;
+                    address = MOVED.getOrDefault(line, line);
                     page = textOfAllPages(api, address);
                     for (String behind : BEHIND_TILES.getOrDefault(address, List.of())) {
                         page += textOfAllPages(api, behind);
@@ -186,17 +192,21 @@ class KeptFactsTest {
         return fields;
     }
 
-    /// Later planners choose other exercises, and the goals follow from those. Version 200 also counted too few
-    /// solved problems, because it skipped those that its plans left out.
+    /// Later planners choose other exercises. Version 200 also counted too few solved problems, because it skipped
+    /// those that its plans left out.
     private static JsonNode withoutChoices(JsonNode plan) {
-        JsonNode facts = plan.deepCopy();
-        for (String chosen :
-                List.of("sessions", "minutes", "goals", "planned", "expectedExercises", "actualExercises")) {
-            while (facts.findParent(chosen) instanceof ObjectNode parent) {
-                parent.remove(chosen);
+        return without(List.of("sessions", "minutes", "planned", "expectedExercises", "actualExercises"), plan);
+    }
+
+    /// A copy without these fields, at any depth.
+    static JsonNode without(List<String> fields, JsonNode json) {
+        JsonNode rest = json.deepCopy();
+        for (String field : fields) {
+            while (rest.findParent(field) instanceof ObjectNode parent) {
+                parent.remove(field);
             }
         }
-        return facts;
+        return rest;
     }
 
     /// An import would take the second for a copy of the first if they have the same content. Leaves out the rows
@@ -220,7 +230,7 @@ class KeptFactsTest {
         return RecordedVersion.readable(html) + rest;
     }
 
-    /// Follows redirects, because old addresses may lead to new ones.
+    /// Follows redirects, as a browser does.
     static String page(ApiClient api, String address) throws Exception {
         HttpResponse<String> response = api.get(address);
         while (response.headers().firstValue("Location").isPresent()) {

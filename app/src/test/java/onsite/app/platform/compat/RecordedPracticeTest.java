@@ -1,5 +1,7 @@
 package onsite.app.platform.compat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -82,10 +84,18 @@ class RecordedPracticeTest {
         var softly = new SoftAssertions();
         try (var files = Files.newDirectoryStream(RecordedPractice.ANSWERS)) {
             for (Path file : files) {
-                softly.assertThat(answers.resolve(file.getFileName()))
-                        .hasContent(expected.apply(Files.readString(file)));
+                softly.assertThat(answers.resolve(file.getFileName())).hasContent(expected.apply(answer(file)));
             }
         }
         softly.assertAll();
+    }
+
+    private static String answer(Path file) throws IOException {
+        String text = Files.readString(file);
+        if (!file.toString().endsWith(".json")) {
+            return text;
+        }
+        JsonNode json = new ObjectMapper().readTree(text);
+        return KeptFactsTest.without(KeptFactsTest.DROPPED, json).toPrettyString() + "\n";
     }
 }

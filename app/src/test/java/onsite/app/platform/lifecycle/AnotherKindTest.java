@@ -236,7 +236,7 @@ class AnotherKindTest {
             Map<String, String> grades =
                     Objects.requireNonNull(content.interview().rubrics().get(RoundType.CODING)).criteria().stream()
                             .collect(Collectors.toMap(each -> "grade." + each.id(), _ -> "yes"));
-            api.form(session + "/predict", grades);
+            api.form(session + "/predict", Map.of("guess", "yes"));
             api.form(session + "/grade", grades);
 
             assertThat(greetings(store))

@@ -14,7 +14,6 @@ import onsite.app.TestContent;
 import onsite.app.exercises.coding.CodingProblemsFeature;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.registry.ProblemQuery;
-import onsite.app.platform.search.ExerciseSearch;
 import onsite.app.platform.store.SubmissionHistory.Standing;
 import onsite.catalog.ProblemCatalog;
 import onsite.exercise.ExerciseId;
@@ -40,7 +39,6 @@ class RandomProblemPickerTest {
                         _ -> Optional.empty(),
                         ProblemList.wellKnown(TestContent.all()),
                         new ExerciseRegistry(List.of(CodingProblemsFeature.exercisesOfType(CATALOG))),
-                        new ExerciseSearch(),
                         SubmissionProgress.in(query.language(), standings))
                 .rows();
     }
@@ -56,7 +54,7 @@ class RandomProblemPickerTest {
 
     @Test
     void everyUnsolvedProblemOfTheFilterIsDrawn() {
-        Map<String, String> asked = Map.of("q", "interval");
+        Map<String, String> asked = Map.of("roadmap", "intervals");
         List<FilteredProblemList.Row> rows = rows(asked, "merge-intervals");
         assertThat(rows).extracting(FilteredProblemList.Row::slug).contains("merge-intervals");
         assertThat(drawn(rows)).isNotEmpty().doesNotContain("merge-intervals").hasSize(rows.size() - 1);
@@ -70,7 +68,7 @@ class RandomProblemPickerTest {
 
     @Test
     void nothingIsDrawnFromNothing() {
-        assertThat(RandomProblemPicker.of(rows(Map.of("q", "zzzz")), new Random(1)))
+        assertThat(RandomProblemPicker.of(rows(Map.of("state", "solved")), new Random(1)))
                 .isEmpty();
     }
 
@@ -89,25 +87,18 @@ class RandomProblemPickerTest {
     }
 
     @Test
-    void aWellKnownListIsAFilterAndCanBeSearchedFor() {
+    void aWellKnownListIsAFilter() {
         List<FilteredProblemList.Row> rows = rows(Map.of("list", "blind-75"));
         assertThat(rows)
                 .hasSize(75)
                 .extracting(FilteredProblemList.Row::slug)
                 .contains("two-sum")
                 .doesNotContain("lru-cache");
-        assertThat(rows(Map.of("q", "Blind 75"))).hasSameSizeAs(rows);
     }
 
     @Test
     void whatNobodyKnowsIsLeftOut() {
         assertThat(rows(Map.of("company", "nobody", "roadmap", "nothing", "list", "none")))
                 .hasSameSizeAs(rows(Map.of()));
-    }
-
-    @Test
-    void whatIsSearchedForComesFirstByName() {
-        List<FilteredProblemList.Row> rows = rows(Map.of("q", "sum"));
-        assertThat(rows.getFirst().slug()).contains("sum");
     }
 }

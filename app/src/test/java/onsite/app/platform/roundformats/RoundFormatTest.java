@@ -152,7 +152,6 @@ class RoundFormatTest {
 
         assertThat(refused.statusCode()).isEqualTo(422);
         assertThat(refused.body()).contains("nonsense", "manners");
-        assertThat(formats.named("behavioural")).isPresent();
         assertThat(RoundType.values())
                 .allMatch(type -> formats.named(type.id()).orElseThrow().countsAs() == type);
     }

@@ -77,11 +77,11 @@ class BareCatalogTest {
                     .contains("No exercises yet")
                     .doesNotContain("Any company", "Random problem");
             HttpResponse<Void> random = client.send(
-                    HttpRequest.newBuilder(URI.create(server.address() + "/random?q=x"))
+                    HttpRequest.newBuilder(URI.create(server.address() + "/random?difficulty=easy"))
                             .build(),
                     HttpResponse.BodyHandlers.discarding());
             assertThat(random.statusCode()).isEqualTo(303);
-            assertThat(random.headers().firstValue("Location")).hasValue("/problems?q=x");
+            assertThat(random.headers().firstValue("Location")).hasValue("/problems?difficulty=easy");
             assertThat(random.headers().firstValue("Cache-Control")).hasValue("no-store");
         }
     }

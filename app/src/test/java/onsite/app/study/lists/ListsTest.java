@@ -147,27 +147,9 @@ class ListsTest {
                 .isEqualTo(Optional.ofNullable(kept));
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "/practice/problem, /problems",
-        "/practice/own, /problems",
-        "/practice/assisted, /practice/reviews",
-        "/practice/design, /systems",
-        "/practice/systems, /systems",
-        "/practice/squash, /practice/levels",
-        "/practice/question, /questions",
-        "/practice/story, /questions",
-        "/problems?q=two+sum, /search?q=two+sum",
-        "/problems?q=two&sort=name&dir=desc, /search?q=two"
-    })
-    void anOldAddressLeadsToTheRightPage(String old, String now) throws Exception {
-        assertThat(api.get(old).headers().firstValue("Location")).hasValue(now);
-        assertThat(api.get(now).statusCode()).isEqualTo(200);
-    }
-
     @Test
-    void anOldAddressWithFiltersStillFilters() throws Exception {
-        assertThat(items("/problems?category=hash-tables&difficulty=easy&sort=name&dir=desc"))
+    void aCategoryAndADifficultyNarrowTheList() throws Exception {
+        assertThat(items("/problems?category=hash-tables&difficulty=easy"))
                 .contains("/problems/two-sum")
                 .doesNotContain("/problems/lru-cache", "/problems/bit-count");
     }

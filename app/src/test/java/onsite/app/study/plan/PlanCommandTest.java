@@ -296,18 +296,6 @@ class PlanCommandTest {
         assertRefused(run("plan", "--date", "04/05/2026", "--hours", "2"), "2026-04-05");
     }
 
-    @Tag("long")
-    @Test
-    void scriptsStillFindTheFirstNames() throws Exception {
-        JsonNode plan = plan("--weeks", "4", "--hours", "2");
-
-        assertThat(plan.get("goals").fieldNames()).toIterable().containsExactly("easy", "medium", "hard");
-        assertThat(plan.findValuesAsText("discipline"))
-                .hasSameSizeAs(plan.findValues("round"))
-                .contains("coding", "behavioural")
-                .isSubsetOf("coding", "design", "object-design", "behavioural", "domain");
-    }
-
     @Test
     void aStageNarrowsThePlanToItsRounds() throws Exception {
         JsonNode screen = plan("--stage", "screen", "--weeks", "1", "--hours", "2");

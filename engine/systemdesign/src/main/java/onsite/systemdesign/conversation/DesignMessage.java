@@ -61,7 +61,7 @@ public record DesignMessage(
         this(wording, explains, facts, answer, Optional.empty());
     }
 
-    /// @param as `ask` or `explain` if a script says what the message is
+    /// @param as `ask` or `explain` if the caller knows what the message is; otherwise empty
     static DesignMessage of(QuestionMatcher matcher, DesignSession now, String text, String as, boolean spoken) {
         if (as.equals("explain")) {
             return new DesignMessage(CandidateMessage.of(text).as(DialogueAct.STATEMENT), true, List.of(), "");

@@ -8,7 +8,6 @@ import java.util.function.Supplier;
 import onsite.interviewer.CandidateMessage;
 import onsite.interviewer.DialogueAct;
 import onsite.interviewer.Hearing;
-import onsite.interviewer.HintOffers;
 import onsite.interviewer.Intent;
 import onsite.interviewer.InterviewPolicy;
 import onsite.interviewer.Move;
@@ -21,7 +20,6 @@ import onsite.interviewer.Utterance;
 import onsite.localmodels.questions.QuestionMatcher;
 import onsite.rubrics.Turn;
 import onsite.rubrics.TurnRequest;
-import onsite.systemdesign.session.DesignDiscussion;
 import onsite.systemdesign.session.DesignPhase;
 import onsite.systemdesign.session.DesignSession;
 
@@ -41,7 +39,7 @@ public final class DesignPolicy implements InterviewPolicy {
     /// Blocks until the drawing is simulated, if the reply depends on that.
     ///
     /// @param now without a message that's being corrected
-    /// @param as `ask` or `explain` if a script says what the message is
+    /// @param as `ask` or `explain` if the caller knows what the message is; otherwise empty
     /// @param simulation checks the current drawing
     public DesignPolicy(
             DesignSession now,
@@ -107,9 +105,10 @@ public final class DesignPolicy implements InterviewPolicy {
 
     @Override
     public Optional<Reply> adopt(Turn turn) {
-        Optional<Reply> own =
-                turn.speech().map(replies::adopt).or(() -> follow(turn).filter(reply -> isOwn(reply, turn)));
-        return own.map(reply -> withPickedFacts(reply, turn)).map(reply -> waiting(reply, turn));
+        return turn.speech()
+                .map(replies::adopt)
+                .map(reply -> withPickedFacts(reply, turn))
+                .map(reply -> waiting(reply, turn));
     }
 
     /// The model's words assumed that the round would move on, so Onsite's take their place.
@@ -123,13 +122,6 @@ public final class DesignPolicy implements InterviewPolicy {
         return kept.withAnswer((reply.answer() + " " + reason.get()).strip());
     }
 
-    private static boolean isOwn(Reply reply, Turn turn) {
-        return reply.move() == Move.PROBE
-                && turn.probe()
-                        .filter(probe -> probe.question().equals(reply.words()))
-                        .isPresent();
-    }
-
     private Reply withPickedFacts(Reply reply, Turn turn) {
         List<String> facts = turn.facts().stream()
                 .filter(id -> !id.equals(DesignTurns.STATEMENT))
@@ -139,36 +131,9 @@ public final class DesignPolicy implements InterviewPolicy {
         return reply.withFacts(facts).withAnswer((statement + " " + DesignMessage.answers(now, facts)).strip());
     }
 
-    /// Whether an app has picked facts, topics or a question, but has no words of its own.
-    private static boolean isWordless(Turn turn) {
-        return !turn.equals(Turn.NONE) && turn.speech().isEmpty() && !turn.hint();
-    }
-
-    private boolean onlyAsks(Turn turn) {
-        return turn.probe().isEmpty() && (turn.isQuestion() || !message.explains());
-    }
-
-    /// Follows such a decision, with at most one question.
-    private Optional<Reply> follow(Turn turn) {
-        if (!isWordless(turn)) {
-            return Optional.empty();
-        }
-        if (turn.unknown() || (onlyAsks(turn) && turn.facts().isEmpty())) {
-            return Optional.of(
-                    Reply.of(Move.ASK_ASSUMPTION, turn.facts().isEmpty() ? Turn.UNSPECIFIED : Turn.REST_UNSPECIFIED));
-        }
-        Optional<Turn.Probe> probe = onlyAsks(turn)
-                ? Optional.empty()
-                : now.nextProbe(turn.covered(), turn.probe(), DesignDiscussion.MODEL_PROBES_MAX);
-        return Optional.of(probe.map(replies::ask).orElse(Reply.of(Move.ANSWER, "")));
-    }
-
     @Override
     public Optional<Reply> beforeSmallTalk(Turn turn) {
-        return byEar.map(BuiltInListener.Outcome::reply)
-                .or(() -> follow(turn).map(reply -> withPickedFacts(reply, turn)))
-                .or(this::answer)
-                .or(() -> offerHint(turn));
+        return byEar.map(BuiltInListener.Outcome::reply).or(this::answer);
     }
 
     private Optional<Reply> answer() {
@@ -181,13 +146,6 @@ public final class DesignPolicy implements InterviewPolicy {
                         new Topic.Guess(question),
                         "I'm not sure what you're asking. Do you mean, “%s” If not, ask it another way, or tell me what you'd assume."
                                 .formatted(question)));
-    }
-
-    /// A model may hear a request for help where the wording shows none.
-    private Optional<Reply> offerHint(Turn turn) {
-        return turn.hint() && message.act() != DialogueAct.ASK_HINT && !isClosed()
-                ? Optional.of(new HintOffers(this).offer())
-                : Optional.empty();
     }
 
     @Override
@@ -219,10 +177,6 @@ public final class DesignPolicy implements InterviewPolicy {
                 || observations.stream()
                         .anyMatch(each ->
                                 !(each instanceof Observation.MoveOn || each instanceof Observation.Confirmation));
-        if (isWordless(turn)) {
-            explains = !onlyAsks(turn);
-            turn.covered().forEach(topic -> observations.add(new Observation.Covered(topic)));
-        }
         Intent intent = explains && !said.isPause() ? Intent.REMARK : Intent.ASIDE;
         return new TurnResult(new Hearing(said.text(), false, intent, observations), reply, failure);
     }
@@ -234,7 +188,7 @@ public final class DesignPolicy implements InterviewPolicy {
                     .orElse(List.of()));
         }
         List<Observation> observations = new DesignListener(now).observations(turn, said.text());
-        // An app may predate notes, and a model may miss one.
+        // A model may miss an estimate.
         if (observations.isEmpty() && now.step() == DesignPhase.ESTIMATE) {
             listener.estimates().ifPresent(heard -> observations.addAll(heard.observations()));
         }

@@ -189,13 +189,9 @@ record DesignReplies(DesignSession now, Duration left, Optional<DrawingCheck> ch
         }
         int limit = now.isWrappingUp() ? 0 : DesignDiscussion.PLAIN_PROBES_MAX;
         return now.nextProbe(DesignDiscussion.ASKED_FOR, Optional.empty(), limit)
-                .map(probe -> ask(new Turn.Probe(probe.topic(), wording(probe))))
+                .map(probe -> Reply.about(Move.PROBE, criterion(probe.topic()), wording(probe)))
                 .orElseGet(() -> Reply.about(
                         Move.CLOSE, criterion(""), "Okay. " + onward(Move.CLOSE).words()));
-    }
-
-    Reply ask(Turn.Probe probe) {
-        return Reply.about(Move.PROBE, criterion(probe.topic()), probe.question());
     }
 
     private Topic criterion(String id) {

@@ -25,10 +25,8 @@ public final class DesignDiscussion {
 
     private static final Rubric DIVE = AnswerType.DESIGN_DIVE.rubric();
 
-    /// The most follow-up questions in one deep dive or step. Without a model, they can't react to the answer.
+    /// The most follow-up questions in one deep dive or step. They can't react to the answer.
     public static final int PLAIN_PROBES_MAX = 2;
-
-    public static final int MODEL_PROBES_MAX = 6;
 
     /// The criteria that a deep dive's own question asks for.
     public static final Set<String> ASKED_FOR = Set.of("effect", "fix");
@@ -156,7 +154,7 @@ public final class DesignDiscussion {
     /// Picks the next follow-up question.
     ///
     /// @param dive the id of the open deep dive or invariant, or empty
-    /// @param proposed a model's question, if there is one
+    /// @param proposed a model's question, which only the messages of older interviews have
     Optional<Probe> nextProbe(
             String dive, DesignPhase phase, Set<String> alsoCovered, Optional<Probe> proposed, int limit) {
         Progress sofar = progress(dive, phase);
@@ -164,7 +162,7 @@ public final class DesignDiscussion {
         covered.addAll(alsoCovered);
         Rubric rubric =
                 dive.isEmpty() ? general(phase, proposed.map(Probe::topic).orElse("")) : DIVE;
-        return new Prober(rubric, level, limit, true).next(sofar.asked(), covered, proposed);
+        return new Prober(rubric, level, limit).next(sofar.asked(), covered, proposed);
     }
 
     /// Records a follow-up question that the interviewer has asked.

@@ -97,8 +97,7 @@ public sealed interface DesignEvent {
     static List<DesignEvent> of(TurnResult turn, DesignSession before) {
         Hearing heard = turn.heard();
         List<DesignEvent> events = new ArrayList<>();
-        events.add(
-                new Talk(heard.text(), heard.intent() == Intent.REMARK, heard.covered(), turn.reply(), turn.failure()));
+        events.add(new Talk(heard.text(), heard.intent() == Intent.REMARK, List.of(), turn.reply(), turn.failure()));
         for (Observation each : heard.observations()) {
             if (each instanceof Observation.Setting setting) {
                 before.review()
@@ -107,7 +106,7 @@ public sealed interface DesignEvent {
                         .ifPresent(events::add);
             } else if (each instanceof Observation.Confirmation) {
                 events.add(new Accept());
-            } else if (!(each instanceof Observation.Covered || each instanceof Observation.MoveOn)) {
+            } else if (!(each instanceof Observation.MoveOn)) {
                 events.add(new Observe(each));
             }
         }

@@ -5,9 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import onsite.interviewer.Move;
+import onsite.interviewer.Reply;
 import onsite.rubrics.Answer;
 import onsite.rubrics.Exchange;
-import onsite.rubrics.Turn;
 import onsite.systemdesign.Candidate;
 import onsite.systemdesign.DesignInterview;
 import onsite.systemdesign.DesignNotes;
@@ -115,38 +116,23 @@ class DesignDiscussionTest {
                         "block of numbers",
                         interview.notes().context());
         assertThat(candidate
-                        .tells("Forever? In which color?", "{'facts': ['retention', 'unknown']}")
+                        .tells("Forever?", "{'facts': ['retention'], 'say': ''}")
                         .heard())
-                .isEqualTo("Links work for five years, unless their creator chose an earlier date. "
-                        + Turn.REST_UNSPECIFIED);
+                .isEqualTo("Links work for five years, unless their creator chose an earlier date.");
         assertThat(candidate
-                        .tells("What do people paste?", "{'facts': ['the-statement']}")
+                        .tells("What do people paste?", "{'facts': ['the-statement'], 'say': ''}")
                         .heard())
                 .isEqualTo(interview.problem());
         assertThat(candidate
-                        .tells(BLOCKS, probe("design", "Does that fit {budget}?"))
+                        .tells(BLOCKS, "{'say': 'Does that fit {budget}?', 'help': 0}")
                         .heard())
                 .isEqualTo("Does that fit {budget}?");
     }
 
-    private static String probe(String topic, String question) {
-        return "{'probe': {'topic': '%s', 'quote': 'a block of numbers', 'ask': '%s'}}".formatted(topic, question);
-    }
-
     @Test
-    void aModelFollowsAClaimForThreeLevels() {
-        draws().goes(DesignPhase.DEEP_DIVE).skips(3);
-        for (String question : List.of("Who hands them out?", "Why blocks?", "How do you know?")) {
-            assertThat(candidate.tells(BLOCKS, probe("fix", question)).heard()).isEqualTo(question);
-            assertThat(candidate.now().lines().getLast().label()).isEqualTo("Interviewer (AI: tiny)");
-        }
-        assertThat(candidate.tells(BLOCKS, probe("fix", "And then?")).heard()).isNotEqualTo("And then?");
-        assertThat(candidate.now().lines().getLast().label()).isEqualTo("Interviewer");
-    }
-
-    @Test
-    void aDeepDiveThatWasCoveredGoesDeeperAndKeepsTheEarlierWords() {
-        draws().tells(BLOCKS, "{'covered': {'dive-collisions': 'a block of numbers'}}");
+    void aDeepDiveThatAnOlderMessageCoveredGoesDeeperAndKeepsTheEarlierWords() {
+        var reply = Reply.of(Move.ANSWER, "");
+        draws().does(new DesignEvent.Talk(BLOCKS, true, List.of("dive-collisions"), reply, ""));
         assertThat(candidate.goes(DesignPhase.DEEP_DIVE).skips(3).heard())
                 .contains("You've already talked about that")
                 .endsWith("Walk me through one request. What happens to it?");

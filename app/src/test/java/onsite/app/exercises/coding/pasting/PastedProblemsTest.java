@@ -142,8 +142,8 @@ class PastedProblemsTest {
                         .form("/api/v1/tutor/" + slug, Map.of("text", "Why is it wrong?", "turn", ""))
                         .body())
                 .contains("consecutive nights", "prices = [1]");
-        for (String search : List.of("/search?q=affordable+stay", "/problems?q=affordable+stay&difficulty=medium")) {
-            assertThat(user.page(search).select("a").eachAttr("href")).contains(editor);
+        for (String list : List.of("/search?q=affordable+stay", "/problems?difficulty=medium")) {
+            assertThat(user.page(list).select("a").eachAttr("href")).contains(editor);
         }
         assertThat(run(home, "problems", "affordable").out()).contains(slug);
         user.send(editor + "/editorial", Map.of());
