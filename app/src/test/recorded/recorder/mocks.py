@@ -1,5 +1,6 @@
 """A finished and an unfinished mock round of every type, and a whole loop, on the last days."""
 import re
+from functools import partial
 
 import practice
 import program
@@ -152,16 +153,49 @@ def design(room):
         practice.design(room)
 
 
+def comment(room, number):
+    """Proves the fault of one pull request, and leaves a remark on the others."""
+    page = get(room)
+    if "Cache profile reads" in page:
+        source = content("changes/profile-cache/python/head/profiles.py").read_text().splitlines()
+        line = next(n for n, each in enumerate(source, 1) if "def delete" in each)
+        proof = first(r"===.*?\n(.*?)\n---", content("changes/profile-cache/faults/stale-followers.txt").read_text())
+        form(room + "/comment", number=number, comment=0, file="profiles.py", line=line, blocks="yes", input=proof,
+             text="The people that this user followed keep their old count.")
+    else:
+        line, file = re.search(r'Comment on line (\d+) of ([\w.]+)', page).groups()
+        form(room + "/comment", number=number, comment=0, file=file, line=line, text="A short comment would help here.")
+
+
 def code_review(room):
     for number in range(3):
-        wait(2)
-        form(room + "/answer", number=number, claim="merge")
-        form(room + "/next", number=number)
+        wait(6)
+        comment(room, number)
+        form(room + "/submit", number=number)
+    if room + "/end" in get(room):
+        form(room + "/end")
+
+
+def hand_in_problem(session, item, source=None):
+    form(session + "/item", item=item)
+    body = {**practice.code(first(r'data-slug="([a-z-]+)', get(session)), "accepted/solution.py"), "item": item}
+    body["source"] = source or body["source"]
+    program.send("PUT", session + "/code", body)
+    submitted = program.send("POST", session + "/submit", body)["id"]
+    assert "event: verdict" in get(f"/api/v1/submissions/{submitted}/events")
+
+
+def assessment(session):
+    """Solves one problem, and fails the other."""
+    for item, source in enumerate((None, "class Solution:\n    pass\n")):
+        wait(25)
+        hand_in_problem(session, item, source)
 
 
 WORK = {"coding": coding, "levels": levels, "integration": integration, "sql": sql, "threads": kata, "lab": lab, "squash": squash,
         "object-design": object_design, "design": design, "reviews": code_review, "assisted": practice.assisted, "incident": practice.talk,
-        "behavioral": converse, "project": converse, "cross-functional": converse, "domain": converse, "code-review": converse, "debugging": coding}
+        "behavioral": converse, "project": converse, "cross-functional": converse, "domain": converse, "code-review": converse, "debugging": coding,
+        "assessment": assessment}
 # The two design formats may draw a question in words, so their exercises get rounds of their own.
 VARIANTS = {**WORK, "chosen design": design, "chosen object-design": object_design}
 
@@ -174,6 +208,7 @@ def read(session):
     if subject(session) + "/follow-ups" in get(subject(session)):
         reading.follow_up(subject(session), "Each web server keeps the most popular links in memory for a few seconds.")
     reading.by_chat(subject(session))
+    get(session)  # the debrief stores its advice when it first opens
 
 
 def finished_round(kind):
@@ -192,18 +227,24 @@ def finished_round(kind):
     finish(session)
     if has_words(session):
         read(session)
+    get(session)
 
 
-def finished_rounds():
+def tuesday_evening():
     set_clock("2026-12-08T19:00:00Z")
-    for kind in VARIANTS:
-        finished_round(kind)
+
+
+def answer_follow_ups(session):
+    """Some questions have them before anybody has read the answer."""
+    if subject(session) + "/follow-ups" in get(subject(session)):
+        reading.follow_up(subject(session), "My manager wanted to wait, so I showed her the numbers.")
 
 
 def told(name):
     session, _ = start(name, "behavioral")
     answer(session)
     finish(session)
+    answer_follow_ups(session)
     return subject(session)
 
 
@@ -273,6 +314,8 @@ def begin_round(name, kind, seconds):
         form(room + "/talk/say", text="Are customers affected?")
     elif kind == "assisted":
         form(room + "/ask", text="Compare versions as lists of numbers")
+    elif kind == "reviews":
+        comment(room, 0)
     return session
 
 
@@ -294,4 +337,4 @@ def running_rounds():
     assert program.now() < program.moment(program.MORNING), "The rounds must start before the recorded morning."
 
 
-STEPS = (finished_rounds, readings, simulated_design, whole_loop, abandoned_rounds)
+STEPS = (tuesday_evening, *(partial(finished_round, kind) for kind in VARIANTS), readings, simulated_design, whole_loop, abandoned_rounds)

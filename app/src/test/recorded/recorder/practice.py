@@ -55,8 +55,8 @@ def done(exercise, times, rating, minutes):
 def example(page):
     if "RangeSums" in page:  # a class has calls instead of an input
         return {"input": "RangeSums([5,-2,8,1])\nsum(1, 3)", "expected": "7"}
-    return {"input": html.unescape(first(r"<dt>Input</dt>\s*<dd><pre[^>]*>([^<]+)", page)),
-            "expected": html.unescape(first(r"<dt>(?:Answer|Output)</dt>\s*<dd><pre[^>]*>([^<]+)", page))}
+    shown = {name: first(rf"<dt>{label}</dt>\s*<dd><pre[^>]*>(.*?)</pre>", page) for name, label in (("input", "Input"), ("expected", "(?:Answer|Output)"))}
+    return {name: html.unescape(re.sub("<[^>]*>", "", value)) for name, value in shown.items()}
 
 
 def solve(session, item, file):
@@ -83,6 +83,8 @@ def solve(session, item, file):
 
 
 def grade(page, action, *grades, **fields):
+    for waive in found(r'action="([^"]*/waive)"', page):  # the form only shows with the advice
+        form(waive)
     for i, criterion in enumerate(found(r'name="(grade\.[a-z-]+)"', page)):
         fields[criterion] = grades[i % len(grades)]
     form(action, fields)
@@ -698,6 +700,6 @@ def practice(steps):
     try:
         for step in steps:
             step()
-            print(step.__name__, flush=True)
+            print(step, flush=True)
     finally:
         program.stop(server)

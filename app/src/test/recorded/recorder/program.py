@@ -5,7 +5,7 @@ from datetime import datetime, timedelta, timezone
 from pathlib import Path
 
 RECORDED = Path(__file__).resolve().parent.parent
-LAYERS = ("80", "200", "223", "226", "227")  # each adds to those before it, or replaces their files
+LAYERS = ("80", "200", "223", "226", "227", "232")  # each adds to those before it, or replaces their files
 MORNING = "2026-12-10T08:00:00Z"  # after the last day
 SOLUTIONS = "e147cc72c"  # the last release whose solutions fit the recorded exercises
 PORT = 7581
@@ -139,7 +139,8 @@ def run_all(commands):
     (folder / "all").write_text("".join("\t".join(words) + "\n" for words in commands))
     *options, classes, _ = command
     subprocess.run([java / "javac", "-proc:none", "-cp", classes, "-d", folder, folder / "Batch.java"], check=True)
-    subprocess.run([*options, f"{classes}:{folder}", "onsite.app.Batch", folder / "all"], env=environment, cwd=work, capture_output=True, check=True)
+    subprocess.run([*options, f"{classes}:{folder}", "onsite.app.Batch", folder / "all"], env=environment, cwd=work, stdin=subprocess.DEVNULL,
+                   capture_output=True, check=True)
     return [(int((folder / f"all.{n}.exit").read_text()), (folder / f"all.{n}.out").read_text()) for n in range(len(commands))]
 
 

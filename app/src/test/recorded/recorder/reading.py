@@ -42,8 +42,9 @@ def request(subject):
 def post(path, **fields):
     """Sends a form whose fields no page repeats."""
     typed = set(program.typed)
-    form(path, fields)
+    following = form(path, fields)
     program.typed.intersection_update(typed)
+    return following
 
 
 def by_chat(subject, *unusual):

@@ -14,19 +14,21 @@ import subprocess
 import sys
 from pathlib import Path
 
+import coaching
+import debriefs
 import mocks
 import notebook
 import program
 import transcripts
 from practice import STEPS, attempts, last_evening, practice, rounds, squashes
 from program import RECORDED, call, first, found, get, run, text
-from asking import answers_to_long_requests, answers_to_requests, short
+from asking import answers_to_long_requests, answers_to_requests, public_routes, short
 
 MONTHS = "Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec"
 CALCULATED = re.compile("/(today|plan|progress|roadmap|review|problems|questions|practice)$")
 VERDICTS = "Accepted|Wrong Answer|Time Limit Exceeded|Runtime Error|Compile Error|Doesn.t compile|Thread-safe|Lost update|Stage . passed|Bug found"
 RESULTS = r"\b\d+ of \d+\b(?:: (?:Strong yes|Strong no|Yes|No)\b)?|[\d,]+ (?:stories|hints|hidden tests|wrong proposals?)|\b(?:Caught|Merged|Missed|Paused|Solved)\b|You found the cause|You guessed [a-z ]+|Read by [a-z ]+"
-CONVERSATION = re.compile(r"/(interview/session|interviewer|design/[a-z-]+|drill/[a-z-]+|assisted/[a-z-]+|reviews/[a-z-]+|negotiation|read/round)/\w{26}")
+CONVERSATION = re.compile(r"/(interview/session|interviewer|design/[a-z0-9-]+|capacity/[a-z-]+|drill/[a-z-]+|assisted/[a-z-]+|reviews/[a-z-]+|negotiation|read/round)/\w{26}")
 NEXT_MORNING = "2026-12-11T08:00:00Z"
 
 
@@ -151,16 +153,15 @@ def readiness():
     return {"summary": text(first(r'id="ready">(.*?)</h1>', page)), **tallies}
 
 
-def conversations(pages):
-    """The transcript on each page that has one."""
-    shown = {path: transcripts.transcript(get(path)) for path in pages}
-    return {path: lines for path, lines in shown.items() if lines}
+def read(pages, reader):
+    """The lines that a reader finds, for each page that has any."""
+    return {path: lines for path, page in pages.items() if (lines := reader(page))}
 
 
 def record_conversations():
-    """Transcripts and readiness in the morning, and again when the open rounds have expired and the tutor is back."""
+    """Transcripts, advice, points and readiness in the morning, and again when the open rounds have expired and the tutor is back."""
     open_again()
-    said, ready = {}, {}
+    said, advice, points, ready = {}, {}, {}, {}
     for moment in (program.MORNING, NEXT_MORNING):
         program.clock.write_text(moment)
         server = program.serve()
@@ -171,11 +172,17 @@ def record_conversations():
             else:
                 pages = [page for name, page in attempts.items() if re.match("(open|paused) .* round", name)]
                 pages += notebook.TUTORED
-            said[moment], ready[moment] = conversations(pages), readiness()
+            shown = {path: get(path) for path in pages}
+            said[moment] = read(shown, transcripts.transcript)
+            advice[moment] = read(shown, debriefs.advice)
+            points[moment] = read(shown, debriefs.points)
+            ready[moment] = readiness()
         finally:
             program.stop(server)
     program.stop_the_clock()
     write("transcripts.json", said)
+    write("advice.json", advice)
+    write("points.json", points)
     write("readiness.json", ready)
 
 
@@ -230,6 +237,10 @@ def record_requests(name, answers):
         program.stop(server)
 
 
+def record_routes():
+    (to / "routes.txt").write_text("".join(route + "\n" for route in public_routes()))
+
+
 def record_code():
     """The names that people's code can use, as the tests list them."""
     lister = RECORDED.parent / "java/onsite/app/CodeNames.java"
@@ -252,7 +263,7 @@ def check():
 def all_steps():
     """In the order of time. The tutor comes before the first mock round, which would turn it off."""
     friday = STEPS.index(squashes)
-    return [*STEPS[:friday], *notebook.STEPS, *STEPS[friday:], *mocks.STEPS, last_evening, notebook.follow_a_list, mocks.running_rounds]
+    return [*STEPS[:friday], *notebook.STEPS, *STEPS[friday:], *mocks.STEPS, *coaching.STEPS, last_evening, notebook.follow_a_list, mocks.running_rounds]
 
 
 if __name__ == "__main__":
@@ -267,5 +278,6 @@ if __name__ == "__main__":
     record_commands()
     record_requests("requests.txt", answers_to_requests)
     record_requests("long-requests.txt", answers_to_long_requests)
+    record_routes()
     record_code()
     check()

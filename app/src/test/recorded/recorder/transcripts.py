@@ -9,18 +9,19 @@ CONTROLS = {"form", "button", "svg", "script"}
 
 
 class Element:
-    def __init__(self, tag, classes):
-        self.tag, self.classes, self.children = tag, classes, []
+    def __init__(self, tag, attributes):
+        self.tag, self.id, self.role = tag, attributes.get("id"), attributes.get("role")
+        self.classes, self.children = set((attributes.get("class") or "").split()), []
 
 
 class Tree(HTMLParser):
     def __init__(self, page):
         super().__init__()
-        self.path = [Element("", set())]
+        self.path = [Element("", {})]
         self.feed(page)
 
     def handle_starttag(self, tag, attrs):
-        element = Element(tag, set((dict(attrs).get("class") or "").split()))
+        element = Element(tag, dict(attrs))
         self.path[-1].children.append(element)
         if tag not in EMPTY:
             self.path.append(element)
@@ -37,7 +38,7 @@ class Tree(HTMLParser):
 def raw_text(node):
     if isinstance(node, str):
         return node
-    inside = "" if node.tag in CONTROLS else "".join(map(raw_text, node.children))
+    inside = "" if node.tag in CONTROLS or node.role == "note" else "".join(map(raw_text, node.children))
     return inside if node.tag in INLINE else f" {inside} "
 
 

@@ -27,6 +27,9 @@ public record RecordedVersion(int format) {
     /// The morning after the last day. Days began at midnight UTC.
     public static final Clock MORNING = Clock.fixed(Instant.parse("2026-12-10T08:00:00Z"), ZoneOffset.UTC);
 
+    /// The last release. Only its record has commands, requests and the names that code may use.
+    public static final RecordedVersion LAST = new RecordedVersion(232);
+
     private static final Path RECORDED = Path.of("src/test/recorded").toAbsolutePath();
     private static final String MONTHS = "\\b(Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec)[a-z]*\\b";
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -71,7 +74,7 @@ public record RecordedVersion(int format) {
     /// Each record only has what those before it lack, or what replaces their files. Format 40 shares the files of 200.
     private Path gather(String name, Path temp) throws IOException {
         Path all = Files.createDirectory(temp.resolve(name));
-        for (int layer : new int[] {80, 200, 223, 226, 227}) {
+        for (int layer : new int[] {80, 200, 223, 226, 227, 232}) {
             Path folder = new RecordedVersion(layer).file(name);
             if (layer <= Math.max(format, 200) && Files.exists(folder)) {
                 copy(folder, all);

@@ -43,7 +43,7 @@ class ConvertedCopiesTest {
 
     @Tag("long")
     @ParameterizedTest
-    @ValueSource(ints = {40, 200, 226, 227})
+    @ValueSource(ints = {40, 200, 226, 227, 232})
     void theyAgreeForTheOtherFormats(int format) throws Exception {
         var recorded = new RecordedVersion(format);
         Path content = recorded.exercises(temp);

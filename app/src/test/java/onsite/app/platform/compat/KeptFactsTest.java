@@ -81,7 +81,8 @@ class KeptFactsTest {
         "223, FOLDER",
         "223, EXPORT",
         "226, FOLDER",
-        "227, FOLDER"
+        "227, FOLDER",
+        "232, FOLDER"
     })
     void nothingIsLost(int format, Source source, @TempDir Path temp) throws Exception {
         assertNothingIsLost(format, source, temp);
@@ -89,14 +90,14 @@ class KeptFactsTest {
 
     @Tag("long")
     @ParameterizedTest(name = "format {0}")
-    @CsvSource({"226", "227"})
+    @CsvSource({"226", "227", "232"})
     void nothingIsLostInAnExportOfALargeRecord(int format, @TempDir Path temp) throws Exception {
         assertNothingIsLost(format, Source.EXPORT, temp);
     }
 
     @Tag("long")
     @ParameterizedTest(name = "format {0}")
-    @CsvSource({"200", "223", "226", "227"})
+    @CsvSource({"200", "223", "226", "227", "232"})
     void nothingIsLostInANewExportOfOldData(int format, @TempDir Path temp) throws Exception {
         assertNothingIsLost(format, Source.NEW_EXPORT, temp);
     }

@@ -39,7 +39,7 @@ final class RecordedTranscript {
         element.children().forEach(child -> collect(child, inLog || isLog, messages));
     }
 
-    private static String words(List<Node> nodes) {
+    static String words(List<Node> nodes) {
         return rawText(nodes).replaceAll("(?U)\\s+", " ").strip();
     }
 

@@ -23,13 +23,13 @@ class RecordedDataTest {
     private Path folder;
 
     @ParameterizedTest
-    @ValueSource(ints = {40, 200, 223, 226, 227})
+    @ValueSource(ints = {40, 200, 223, 226, 227, 232})
     void anOldExport(int format) throws IOException {
         assertSameOnBoth(new String(recorded(format, "export.json.gz"), UTF_8));
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {40, 200, 223, 226, 227})
+    @ValueSource(ints = {40, 200, 223, 226, 227, 232})
     void anOldDataFolder(int format) throws IOException {
         Path file = Files.write(folder.resolve("onsite.db"), recorded(format, "onsite.db.gz"));
         try (Store old = Store.open(file)) {
