@@ -54,14 +54,12 @@ class HostileSubmissionsTest {
     private static final Path HOSTILE = Path.of("src/test/resources/hostile");
     private static final Path HONEST = HOSTILE.resolve("package/whisper/submissions/accepted");
     private static final int AT_ONCE = 2;
-    private static final int HONEST_RUNS = 15;
 
     private Surroundings before;
     private Problem problem;
     private ProgramRunner programRunner;
     private Judge judge;
     private Path cache;
-    private long medianMillisBefore;
 
     @BeforeAll
     void openJudge() throws IOException {
@@ -131,7 +129,6 @@ class HostileSubmissionsTest {
     @Order(1)
     void honestSubmissionsAreAcceptedBeforehand() throws IOException, InterruptedException {
         assertHonestAreAccepted();
-        medianMillisBefore = medianMillisOfHonestJava();
     }
 
     @Test
@@ -277,22 +274,6 @@ class HostileSubmissionsTest {
     @Order(5)
     void honestSubmissionsAreAcceptedAfterwards() throws IOException, InterruptedException {
         assertHonestAreAccepted();
-        System.out.printf(
-                "an honest verdict took %d ms before the attacks and %d ms after them%n",
-                medianMillisBefore, medianMillisOfHonestJava());
-    }
-
-    /// For people to read: on a machine that does other things too, time decides nothing.
-    private long medianMillisOfHonestJava() throws IOException, InterruptedException {
-        String source = Files.readString(HONEST.resolve("Solution.java"));
-        var millis = new ArrayList<Long>();
-        for (int i = 0; i < HONEST_RUNS; i++) {
-            long began = System.nanoTime();
-            judged(Language.JAVA, Map.of("Solution.java", source + "// " + i + "\n"));
-            millis.add((System.nanoTime() - began) / 1_000_000);
-        }
-        millis.sort(null);
-        return millis.get(HONEST_RUNS / 2);
     }
 
     @Test
@@ -328,8 +309,16 @@ class HostileSubmissionsTest {
             return new Surroundings(
                     ProcessHandle.current().descendants().collect(Collectors.toSet()),
                     groupsOfThisProcess(),
-                    Files.readAllLines(Path.of("/proc/self/mountinfo")),
+                    mountsOutsideOtherTests(),
                     listed(cache.resolve("builds")));
+        }
+
+        /// The app's tests run at the same time, and mount small disks in their temporary folders.
+        private static List<String> mountsOutsideOtherTests() throws IOException {
+            String theirs = " " + Path.of(System.getProperty("java.io.tmpdir"), "junit");
+            return Files.readAllLines(Path.of("/proc/self/mountinfo")).stream()
+                    .filter(mount -> !mount.contains(theirs))
+                    .toList();
         }
 
         private static Set<Path> listed(Path folder) throws IOException {
