@@ -8,14 +8,6 @@ modules() {
 # The folder of the module with this name: judge and engine/judge/ both mean engine/judge.
 module_named() {
     local name=${1%/}
-    case ${name#engine/} in # earlier names
-        workshop) name=runner ;;
-        explorer) name=concurrency ;;
-        objects) name=objectdesign ;;
-        design) name=systemdesign ;;
-        reader) name=rubrics ;;
-        listening) name=localmodels ;;
-    esac
     modules | grep -Fx -e "$name" -e "engine/$name" -e "testing/$name" && return
     say "There's no module named '$1'. Choose from: $(modules | sed 's#^engine/##; s#^testing/##' | paste -sd ' ' -)"
     return 1

@@ -247,12 +247,16 @@ provide_model_file() {
     fi
 }
 
-# Puts Onsite's own models into target/models, and a small language model with a server for it.
-provide_models_for_tests() {
+# Puts Onsite's own models into target/models.
+provide_local_models() {
     grep -v '^#' engine/localmodels/src/main/resources/onsite/localmodels/models/files.txt |
         while read -r model repository revision file _ checksum; do
             provide_model_file "target/models/$model" "$repository" "$revision" "$file" "$checksum" || exit 1
-        done || return 1
+        done
+}
+
+# Puts a small language model there, too, with a server for it.
+provide_chat_model() {
     chat=target/models/chat
     if [ ! -x $chat/server/bin/llama-server ] && ! command -v llama-server >/dev/null; then
         say "installing llama.cpp"
@@ -261,10 +265,7 @@ provide_models_for_tests() {
             return 1
         }
     fi
-    [ -f $chat/model.gguf ] || provide_chat_model
-}
-
-provide_chat_model() {
+    [ ! -f $chat/model.gguf ] || return 0
     for file in config.json:8eb740e8bbe4cff95ea7b4588d17a2432deb16e8075bc5828ff7ba9be94d982a \
         model.safetensors:5af571cbf074e6d21a03528d2330792e532ca608f24ac70a143f6b369968ab8c \
         tokenizer.json:9ca9acddb6525a194ec8ac7a87f24fbba7232a9a15ffa1af0c1224fcd888e47c \
