@@ -33,6 +33,7 @@
     @endif
   </div>
   <div class="evidence" id="evidence" aria-busy="${pending || !explaining.isEmpty() ? "true" : null}">
+    @if(fallback.isPresent())<p class="hint-line" id="fallback">${fallback.get()}</p>@endif
     @if(next.isPresent())@template.platform.practice.next(next = next.get(), size = "low")@endif
     @if(!messages.isEmpty())
     <ul class="messages" aria-label="Compiler messages">
@@ -49,7 +50,6 @@
     </ul>
     @endif
     @if(verdict.isPresent())${evidence}@endif
-    @if(fallback.isPresent())<p class="hint-line" id="fallback">${fallback.get()}</p>@endif
     @if(!explaining.isEmpty())<p class="hint-line">${explaining}</p>@endif
   </div>
 </div>
