@@ -198,12 +198,6 @@ public record StoredInterviewTarget(
         return with(own, kept, goesOn ? before.startedOn : startedOn, at).asOf(today);
     }
 
-    /// This target with one more interview.
-    public StoredInterviewTarget adding(Interview added, LocalDate today, Instant now) {
-        return with(added, from(today).stream(), from(today).isEmpty() ? today : startedOn, now)
-                .asOf(today);
-    }
-
     /// This target without one interview; empty if no other one is ahead.
     public Optional<StoredInterviewTarget> without(Interview removed, LocalDate today, Instant now) {
         List<Interview> kept =

@@ -81,7 +81,7 @@ public record InterviewTargetForm(StudyPlanService planning, Form fields, Map<St
     }
 
     /// A field's value, or the user's choice if the value was ambiguous.
-    static String answered(Context context, String field) {
+    private static String answered(Context context, String field) {
         return FormParams.typed(context, List.of(field), Integer.MAX_VALUE).getOrDefault(field, "");
     }
 

@@ -47,11 +47,6 @@ public record InterviewTargetInput(
         String list) {
     private static final int WEEKS_MOST = 104;
 
-    /// Only an interview, with any valid settings.
-    static InterviewTargetInput of(String company, String date) {
-        return new InterviewTargetInput(company, "", "", date, "", "1", "", "", "", "");
-    }
-
     /// The same settings for an interview at no particular company.
     InterviewTargetInput forTypicalCompany(String on) {
         return new InterviewTargetInput("", "large", level, on, "", hours, daysOff, languages, known, list);

@@ -33,7 +33,6 @@ public record PlanPages(AppContext app, PerPersonCache<StudyPlanService> plans, 
         routes.get(PATH, app.overview((user, context) -> show(user, context, CustomExerciseForm.empty())));
         routes.post(PATH, app.withUser(this::set));
         routes.post(PATH + "/interview", app.withUser(this::planForInterview));
-        routes.post(PATH + "/interviews", app.withUser(this::addInterview));
         routes.post(PATH + "/interviews/remove", app.withUser(this::removeInterview));
         routes.get("/plan.ics", app.withUser(this::calendar));
         routes.post("/plan/exercises", app.withUser(this::add));
@@ -99,20 +98,6 @@ public record PlanPages(AppContext app, PerPersonCache<StudyPlanService> plans, 
                         "No interview", "This application has no interview ahead. Enter its date first."));
         user.interviews().writer().include(id.get());
         context.redirect(user.target().isPresent() ? PATH : OnboardingPages.address(interview), HttpStatus.SEE_OTHER);
-    }
-
-    private void addInterview(UserContext user, Context context) {
-        StoredInterviewTarget before = target(user);
-        StudyPlanService planning = plans.of(user);
-        var words =
-                InterviewTargetInput.of(FormParams.field(context, "with"), InterviewTargetForm.answered(context, "on"));
-        try {
-            StoredInterviewTarget.Interview added =
-                    planning.checked(planning.read(words, Optional.empty())).interview();
-            save(user, context, before.adding(added, planning.today(), app.now()));
-        } catch (InterviewTargetInput.InvalidTargetException e) {
-            throw Refusals.invalid("No such date", String.valueOf(e.getMessage()));
-        }
     }
 
     /// Keeps the last interview: a plan needs one. Of two on one day, it removes the one that has no page.

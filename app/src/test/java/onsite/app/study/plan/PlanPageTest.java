@@ -82,10 +82,8 @@ class PlanPageTest {
         assertThat(api.get("/today").body()).contains("days to Amazon", "Then Stripe on December 7");
         assertThat(api.get("/plan.ics").body()).contains("Interview: Amazon", "Interview: Stripe");
         assertThat(api.get("/mocks?company=stripe").body()).containsPattern("(?s)Start here.{0,400}Stripe");
-        var taken = api.form("/plan/interviews", Map.of("with", "stripe", "on", "Dec 7"));
-        assertThat(taken.body()).contains("You already have that interview on that day.");
 
-        api.form("/plan/interviews", Map.of("with", "uber", "on", "Dec 20"));
+        api.form("/plan", Map.of("company", "uber", "date", "2026-12-20", "level", "senior", "hours", "2"));
         assertThat(api.get("/plan").body()).contains("Amazon: 21 days", "Stripe: 28 days", "Uber: 41 days");
         api.form("/plan/interviews/remove", Map.of("date", "2026-12-20"));
         assertThat(api.get("/plan").body()).contains("Stripe: 28 days").doesNotContain("Uber: 41 days");

@@ -4,12 +4,15 @@ import static onsite.app.study.plan.PlanCase.EXERCISES;
 import static onsite.app.study.plan.PlanCase.assertAtMost;
 import static onsite.app.study.plan.PlanCase.minutesOf;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import onsite.app.TestContent;
 import onsite.app.platform.problemlists.CuratedProblemList;
+import onsite.app.platform.store.Store;
 import onsite.app.platform.store.StoredInterviewTarget;
 import onsite.coach.mock.LoopRequest;
 import onsite.coach.plan.PlanDay;
@@ -27,6 +30,19 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// Plans for particular candidates, with the real content. [PlanRulesTest] has the rules that all plans follow.
 class PlanScenariosTest {
+    @Test
+    void theSameInterviewCannotBePlannedTwice(@TempDir Path folder) {
+        var once = PlanCase.target(new Slug("amazon"), Level.SENIOR, 21, 120, Optional.empty());
+        var moved = new StoredInterviewTarget.Interview(
+                once.company(), once.date(), Optional.of(once.date().minusDays(1)), Optional.empty());
+        var twice = once.with(moved, Stream.of(once.interview()), once.startedOn(), once.at());
+
+        try (Store store = Store.open(folder.resolve("onsite.db"))) {
+            assertThatThrownBy(() -> PlanCase.planning(TestContent.all(), store).checked(twice))
+                    .hasMessageContaining("You already have that interview on that day.");
+        }
+    }
+
     /// Whatever the gap between them, and however short the days.
     @ParameterizedTest
     @CsvSource({"7, 120", "1, 120", "3, 240", "7, 60", "40, 90", "7, 30"})
@@ -34,7 +50,10 @@ class PlanScenariosTest {
         var amazon = PlanCase.target(new Slug("amazon"), Level.SENIOR, 21, minutes, Optional.empty());
         var stripe = new StoredInterviewTarget.Interview(
                 Optional.of(new Slug("stripe")), amazon.date().plusDays(gap), Optional.empty(), Optional.empty());
-        PlanCase both = PlanCase.of(folder, List.of(amazon.adding(stripe, amazon.startedOn(), amazon.at())))
+        PlanCase both = PlanCase.of(
+                        folder,
+                        List.of(amazon.with(stripe, Stream.of(amazon.interview()), amazon.startedOn(), amazon.at())
+                                .asOf(amazon.startedOn())))
                 .getFirst();
 
         for (var interview : both.plan().target().interviews()) {
