@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import onsite.app.ApiClient;
 import onsite.app.ServerProcess;
+import onsite.runner.ProgramRunner;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -27,9 +28,9 @@ class EarlyTestsTest {
     @TempDir
     private Path folder;
 
-    /// Other tests share their generated tests, so these need a folder of their own.
+    /// Other tests share their generated tests, and their servers prepare nothing.
     private List<String> options() {
-        return List.of("-Donsite.generated=" + folder);
+        return List.of("-Donsite.generated=" + folder, "-D" + ProgramRunner.LAZY + "=false");
     }
 
     private ProcessBuilder command(List<String> options, String... words) {
