@@ -77,7 +77,7 @@ public final class SharedProgramRunner implements AutoCloseable {
         }
     }
 
-    /// Starts after a delay, unless a caller needs it earlier or it's closed by then.
+    /// Starts after a delay, unless a caller needs it earlier, it's closed by then, or [ProgramRunner#isLazy].
     public void openAfter(Duration pause) {
         var _ = closing.completeOnTimeout(false, pause.toMillis(), TimeUnit.MILLISECONDS)
                 .thenAccept(closed -> {
