@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import onsite.app.platform.command.CommandContext;
-import onsite.app.platform.store.SqliteNativeLibrary;
+import onsite.app.platform.store.database.SqliteNativeLibrary;
 import onsite.app.platform.terminal.Terminal;
 import onsite.runner.sandbox.HostProgram;
 

@@ -72,6 +72,9 @@ import onsite.app.platform.monitoring.MonitoringRoutes;
 import onsite.app.platform.practice.PracticeHistory;
 import onsite.app.platform.roundformats.RoundFormats;
 import onsite.app.platform.rounds.FirstSight;
+import onsite.app.platform.rounds.ReadingStore;
+import onsite.app.platform.rounds.RoundEntries;
+import onsite.app.platform.schedule.StoredInterviewTarget;
 import onsite.app.platform.search.ExerciseSearch;
 import onsite.app.platform.setup.BackupPages;
 import onsite.app.platform.setup.ExportPages;
@@ -156,7 +159,11 @@ record RouteTableFactory(
                 person -> new NextStepRecommender(lists.of(person), practice.of(person), plans.of(person)));
         RoundFormats formats = Feature.formats(context.features());
         var readiness = new PerPersonCache<>(person -> new InterviewLoopReadiness(
-                store.journal(person).targets(), practice.of(person), firstSight.of(person), content, clock));
+                store.journal(person).entries(StoredInterviewTarget.KIND),
+                practice.of(person),
+                firstSight.of(person),
+                content,
+                clock));
         var sessions = new PerPersonCache<>(person -> new MockSessionService(
                 store.journal(person),
                 firstSight.of(person),
@@ -210,9 +217,9 @@ record RouteTableFactory(
 
     private void keepResults(MockContext mocks, DrillPages drills, PersonId person) {
         Journal journal = store.journal(person);
-        journal.readings().addMissingTallies();
+        new ReadingStore(journal).addMissingTallies();
         new RoundKeeper(mocks, person).keepAll();
-        if (journal.hasUnscoredSessions() || journal.hasDesignsWithoutLines()) {
+        if (RoundEntries.hasUnscoredSessions(journal)) {
             UserContext user = mocks.app().user(person);
             context.features().forEach(feature -> feature.keepScores(mocks.app(), user));
             drills.keepScores(user);

@@ -442,10 +442,13 @@ class ArchitectureTest {
     }
 
     @Test
-    void sqlLivesInTheStoreAlone() {
+    void sqlLivesInStoresAlone() {
         noClasses()
                 .that()
                 .resideOutsideOfPackages("onsite.app.platform.store..", "onsite.systems..")
+                .and()
+                .haveNameNotMatching(
+                        ".*(Store|Queries|JudgeJobQueue|ServerHeartbeatRegistry|CollaborativeText|LoginRateLimiter)(\\$.*)?")
                 .and()
                 .doNotHaveSimpleName("AnkiPackageWriter") // these two write a database of Anki's
                 .and()

@@ -23,10 +23,10 @@ import onsite.app.platform.lifecycle.ExerciseTypeFeature;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.registry.ExerciseStage;
 import onsite.app.platform.registry.ExercisesOfType;
+import onsite.app.platform.rounds.MockEventLog;
+import onsite.app.platform.rounds.MockEventLog.Kind;
 import onsite.app.platform.rounds.RoundPlan;
 import onsite.app.platform.store.GroupScope;
-import onsite.app.platform.store.MockEventLog;
-import onsite.app.platform.store.MockEventLog.Kind;
 import onsite.app.platform.store.PersonId;
 import onsite.app.platform.store.SessionId;
 import onsite.app.platform.store.Store;
@@ -279,7 +279,7 @@ public abstract class ExerciseContract {
     }
 
     public MockEventLog rounds() {
-        return server.store().journal().sessions();
+        return new MockEventLog(server.store().journal());
     }
 
     /// Goes through the store, because the pages draw a round's exercise at random.

@@ -31,7 +31,7 @@ import java.util.stream.Collectors;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import onsite.app.platform.command.CommandContext;
-import onsite.app.platform.store.JournalEntryKind;
+import onsite.app.platform.schedule.StoredInterviewTarget;
 import onsite.app.platform.store.Store;
 import onsite.app.platform.terminal.Terminal;
 import onsite.coach.memory.ReviewState;
@@ -111,7 +111,7 @@ public final class RecordedPractice {
         var content = context.loadContent();
         try (Store store = Store.open(context.home().database())) {
             LocalDate started = store.journal()
-                    .entries(JournalEntryKind.TARGET)
+                    .entries(StoredInterviewTarget.KIND)
                     .only()
                     .orElseThrow()
                     .startedOn();

@@ -10,10 +10,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import onsite.app.RecordedCandidate.MovedClock;
+import onsite.app.exercises.assisted.AssistedEntries;
+import onsite.app.exercises.codereview.ReviewEntries;
+import onsite.app.exercises.incident.ShiftEntries;
+import onsite.app.exercises.systemdesign.DesignEntries;
 import onsite.app.platform.registry.ExerciseRegistry;
+import onsite.app.platform.session.SessionEventLog;
+import onsite.app.platform.session.SessionEventLog.StoredEvent;
 import onsite.app.platform.store.Journal;
 import onsite.app.platform.store.JournalEntryKind;
-import onsite.app.platform.store.SessionEventLog.StoredEvent;
 import onsite.app.platform.store.SubmissionId;
 import onsite.exercise.ExerciseId;
 import onsite.incident.drill.DrillCatalog;
@@ -22,7 +27,7 @@ import onsite.incident.drill.DrillCatalog;
 @SuppressWarnings("ImmutableEnumChecker")
 public // its maps and entry kinds never change
 enum SessionScript {
-    CODE_REVIEW("reviews:threads", JournalEntryKind.CODE_REVIEW, Map.of("language", "java"), "4 of ", "") {
+    CODE_REVIEW("reviews:threads", ReviewEntries.KIND, Map.of("language", "java"), "4 of ", "") {
         // Three answers earn a vote. The form for an answer would run the program.
         @Override
         public void work(Candidate candidate, String room) throws Exception {
@@ -46,12 +51,7 @@ enum SessionScript {
         }
     },
 
-    SYSTEM_DESIGN(
-            "design:url-shortener",
-            JournalEntryKind.DESIGN_INTERVIEW,
-            Map.of("level", "junior"),
-            "Done designing",
-            "/guess") {
+    SYSTEM_DESIGN("design:url-shortener", DesignEntries.KIND, Map.of("level", "junior"), "Done designing", "/guess") {
         @Override
         public void work(Candidate candidate, String room) throws Exception {
             candidate.post(new Form(room + "/go", Map.of("step", "estimate")));
@@ -74,7 +74,7 @@ enum SessionScript {
         }
     },
 
-    ASSISTED("assisted:payouts", JournalEntryKind.ASSISTED, Map.of(), "Explain the code at line 7", "") {
+    ASSISTED("assisted:payouts", AssistedEntries.KIND, Map.of(), "Explain the code at line 7", "") {
         @Override
         public void work(Candidate candidate, String room) throws Exception {
             candidate.post(new Form(room + "/ask", Map.of("button", "explain", "file", "Payouts.java", "cursor", "7")));
@@ -107,12 +107,7 @@ enum SessionScript {
         }
     },
 
-    DRILL(
-            "drill:every-other-customer",
-            JournalEntryKind.SHIFT,
-            Map.of("talk", "yes"),
-            "key of orders to 7",
-            "/talk/guess") {
+    DRILL("drill:every-other-customer", ShiftEntries.KIND, Map.of("talk", "yes"), "key of orders to 7", "/talk/guess") {
         @Override
         public void work(Candidate candidate, String room) throws Exception {
             candidate.post(new Form(room + "/talk/do", Map.of("words", "set key of orders to 7")));
@@ -224,15 +219,14 @@ enum SessionScript {
 
     /// The fields of a session's stored events.
     public List<Map<String, String>> events(Candidate candidate, String room) {
-        return candidate.journal().sessionEvents(log).find(id(room)).orElseThrow().events().stream()
-                .map(StoredEvent::fields)
-                .toList();
+        return new SessionEventLog(candidate.journal(), log)
+                .find(id(room)).orElseThrow().events().stream()
+                        .map(StoredEvent::fields)
+                        .toList();
     }
 
     void append(Candidate candidate, String room, Map<String, String> fields) {
-        candidate
-                .journal()
-                .sessionEvents(log)
+        new SessionEventLog(candidate.journal(), log)
                 .append(id(room), new StoredEvent(fields, candidate.clock().instant()));
     }
 

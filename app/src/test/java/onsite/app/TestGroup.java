@@ -10,12 +10,14 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import onsite.app.group.people.AuthToken;
+import onsite.app.group.people.AuthTokenStore;
+import onsite.app.group.people.MemberStore;
 import onsite.app.platform.command.CommandContext;
-import onsite.app.platform.store.AuthToken;
 import onsite.app.platform.store.Databases;
-import onsite.app.platform.store.Member;
-import onsite.app.platform.store.Role;
 import onsite.app.platform.store.Store;
+import onsite.app.platform.web.Member;
+import onsite.app.platform.web.Role;
 
 /// A group's server on a real PostgreSQL, with a database of its own.
 public final class TestGroup implements AutoCloseable {
@@ -96,10 +98,11 @@ public final class TestGroup implements AutoCloseable {
 
     /// Adds them unless somebody has this name.
     public Member member(String name, Role role) {
-        return store().members().all().stream()
-                .filter(member -> member.name().equals(name))
-                .findFirst()
-                .orElseGet(() -> store().members().add(name, role, clock.instant()));
+        return new MemberStore(store())
+                .all().stream()
+                        .filter(member -> member.name().equals(name))
+                        .findFirst()
+                        .orElseGet(() -> new MemberStore(store()).add(name, role, clock.instant()));
     }
 
     public ApiClient signedIn(String name) {
@@ -111,7 +114,7 @@ public final class TestGroup implements AutoCloseable {
     }
 
     public ApiClient signedIn(Member member) {
-        String secret = store().authTokens().issue(AuthToken.Kind.BROWSER, member.person(), "", clock.instant());
+        String secret = new AuthTokenStore(store()).issue(AuthToken.Kind.BROWSER, member.person(), "", clock.instant());
         return new ApiClient(address(), Map.of("Cookie", "onsite=" + secret));
     }
 

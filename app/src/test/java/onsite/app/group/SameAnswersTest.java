@@ -19,6 +19,7 @@ import onsite.app.RecordedPractice;
 import onsite.app.RecordedVersion;
 import onsite.app.Server;
 import onsite.app.TestGroup;
+import onsite.app.group.people.MemberStore;
 import org.jsoup.Jsoup;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -66,7 +67,8 @@ class SameAnswersTest {
     void startWithAnEmptyJournal(@TempDir Path home) {
         own = Server.start(RecordedVersion.surroundings(home, content), 0);
         atHome = new ApiClient(own);
-        inGroup = group.signedIn("Member " + group.store().members().all().size());
+        inGroup =
+                group.signedIn("Member " + new MemberStore(group.store()).all().size());
     }
 
     @AfterEach

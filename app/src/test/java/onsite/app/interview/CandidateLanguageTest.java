@@ -14,6 +14,7 @@ import onsite.app.platform.context.Feature;
 import onsite.app.platform.registry.ExerciseStage;
 import onsite.app.platform.roundformats.RoundFormat;
 import onsite.app.platform.rounds.MockEventCodec;
+import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.RoundPlan;
 import onsite.app.platform.store.SessionId;
 import onsite.exercise.ExerciseId;
@@ -64,7 +65,7 @@ class CandidateLanguageTest {
                 .findFirst()
                 .orElseThrow();
         RoundPlan plan = RoundPlan.single(format.countsAs(), design, 60).withCurrentRules();
-        MockEventCodec.append(server.store().journal().sessions(), id, plan, Instant.now());
+        MockEventCodec.append(new MockEventLog(server.store().journal()), id, plan, Instant.now());
         String round = "/interview/session/" + id;
         String draft = "/api/v1/drafts/%s/python?round=%s"
                 .formatted(new ExerciseStage(design, 1).idAmong(2).shortText(), id);

@@ -28,8 +28,9 @@ import onsite.app.TestContext;
 import onsite.app.TestModels;
 import onsite.app.interview.reading.ScriptedReader;
 import onsite.app.platform.modelclient.ChatServer;
+import onsite.app.platform.rounds.Transcript;
+import onsite.app.platform.rounds.TranscriptStore;
 import onsite.app.platform.store.Store;
-import onsite.app.platform.store.Transcript;
 import onsite.localmodels.speech.SpeechTranscript;
 import onsite.localmodels.speech.TimeRange;
 import onsite.localmodels.speech.Utterance;
@@ -235,8 +236,7 @@ class OwnModelTest {
         var speech = new SpeechTranscript(time, List.of(new Utterance(time.getFirst(), "I broke the build.")));
         Instant now = Instant.now();
         try (Store store = Store.open(home.resolve("onsite.db"))) {
-            store.journal()
-                    .transcripts()
+            new TranscriptStore(store.journal())
                     .put(
                             "question:made-a-mistake",
                             new Transcript(now, Transcript.State.DONE, time, speech, List.of(), List.of()),

@@ -10,10 +10,12 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.List;
-import onsite.app.platform.store.AuthToken;
+import onsite.app.group.people.AuthToken;
+import onsite.app.group.people.AuthTokenStore;
+import onsite.app.group.people.MemberStore;
 import onsite.app.platform.store.PersonId;
-import onsite.app.platform.store.Role;
 import onsite.app.platform.store.Store;
+import onsite.app.platform.web.Role;
 import onsite.testing.TestPostgreSql;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -73,8 +75,8 @@ class AssigningTest {
     }
 
     private static void signIn(Visit visit, Onsite onsite, Store store, String name, Role role) {
-        PersonId person = store.members().add(name, role, Instant.now()).person();
-        String secret = store.authTokens().issue(AuthToken.Kind.BROWSER, person, "", Instant.now());
+        PersonId person = new MemberStore(store).add(name, role, Instant.now()).person();
+        String secret = new AuthTokenStore(store).issue(AuthToken.Kind.BROWSER, person, "", Instant.now());
         visit.page().context().addCookies(List.of(new Cookie("onsite", secret).setUrl(onsite.address())));
     }
 

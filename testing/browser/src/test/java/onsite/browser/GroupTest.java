@@ -9,8 +9,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
-import onsite.app.platform.store.Role;
+import onsite.app.group.people.AuthTokenStore;
 import onsite.app.platform.store.Store;
+import onsite.app.platform.web.Role;
 import onsite.testing.TestPostgreSql;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,7 +28,7 @@ class GroupTest {
         String database = TestPostgreSql.newDatabase();
         String first;
         try (Store store = Store.open(database)) {
-            first = store.authTokens().invite(Optional.empty(), Role.ADMINISTRATOR, "", Instant.now());
+            first = new AuthTokenStore(store).invite(Optional.empty(), Role.ADMINISTRATOR, "", Instant.now());
         }
         try (Onsite onsite = Onsite.forGroup(home, database);
                 Visit visit = stage.visit(onsite, Look.PHONE)) {
@@ -74,7 +75,7 @@ class GroupTest {
         String database = TestPostgreSql.newDatabase();
         String first;
         try (Store store = Store.open(database)) {
-            first = store.authTokens().invite(Optional.empty(), Role.ADMINISTRATOR, "", Instant.now());
+            first = new AuthTokenStore(store).invite(Optional.empty(), Role.ADMINISTRATOR, "", Instant.now());
         }
         try (Onsite onsite = Onsite.onPlainHttp(home, database);
                 Visit visit = stage.visit(onsite)) {

@@ -14,8 +14,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import onsite.app.platform.store.Role;
+import onsite.app.group.people.AuthTokenStore;
 import onsite.app.platform.store.Store;
+import onsite.app.platform.web.Role;
 import onsite.testing.TestPostgreSql;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.Test;
@@ -309,7 +310,7 @@ final class LostWorkTest {
         String database = TestPostgreSql.newDatabase();
         String invitation;
         try (Store store = Store.open(database)) {
-            invitation = store.authTokens().invite(Optional.empty(), Role.ADMINISTRATOR, "", Instant.now());
+            invitation = new AuthTokenStore(store).invite(Optional.empty(), Role.ADMINISTRATOR, "", Instant.now());
         }
         String server = database.substring("jdbc:".length());
         try (var cable = new Cable(server);

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import onsite.app.platform.store.ApplicationStore;
+import onsite.app.platform.schedule.ApplicationStore;
 import onsite.app.platform.web.Form;
 import onsite.app.platform.web.FormParams;
 import onsite.career.application.Application;

@@ -17,7 +17,8 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import onsite.app.platform.store.ApplicationStore.ImportedApplication;
+import onsite.app.platform.schedule.ApplicationStore;
+import onsite.app.platform.schedule.ApplicationStore.ImportedApplication;
 import onsite.app.platform.store.Journal;
 import onsite.app.platform.text.Csv.Row;
 import onsite.app.platform.text.ImportDateParser;
@@ -299,7 +300,7 @@ public final class ApplicationImport {
     /// @return what happened, in sentences
     List<String> addTo(Journal journal, ZoneId zone, Instant now, RandomGenerator random) {
         List<ImportedApplication> added =
-                journal.applications().addMissing(listed, ApplicationImport::key, zone, now, random);
+                new ApplicationStore(journal).addMissing(listed, ApplicationImport::key, zone, now, random);
         Set<ImportedApplication> isNew = new HashSet<>(added);
         List<String> known = listed.stream()
                 .filter(each -> !isNew.contains(each))

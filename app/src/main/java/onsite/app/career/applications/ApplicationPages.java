@@ -15,9 +15,10 @@ import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.practice.CompanyListProgress;
 import onsite.app.platform.refusal.Refusals;
+import onsite.app.platform.schedule.ApplicationStore;
 import onsite.app.platform.store.DraftKey;
-import onsite.app.platform.store.Erasable;
 import onsite.app.platform.store.SubmissionId;
+import onsite.app.platform.store.erasure.Erasable;
 import onsite.app.platform.web.Form;
 import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.JsonResponses;
@@ -83,7 +84,7 @@ public record ApplicationPages(AppContext app, Forecast forecast) implements Rou
     }
 
     static ApplicationBoard board(AppContext app, UserContext user) {
-        return user.journal().applications().board(app.zone(), app.today());
+        return new ApplicationStore(user.journal()).board(app.zone(), app.today());
     }
 
     static TrackedApplication application(Context context, ApplicationBoard board) {
@@ -105,8 +106,7 @@ public record ApplicationPages(AppContext app, Forecast forecast) implements Rou
         if (id.isEmpty() || change.isEmpty()) {
             return Optional.empty();
         }
-        return user.journal()
-                .applications()
+        return new ApplicationStore(user.journal())
                 .removed(id.get(), change.get())
                 .map(company ->
                         new BoardView.Removed(id.get().text(), change.get().toEpochMilli(), company));
@@ -122,7 +122,7 @@ public record ApplicationPages(AppContext app, Forecast forecast) implements Rou
         Optional<Instant> change = instant(FormParams.text(context, "at", 20));
         SubmissionId.of(context.pathParam("id"))
                 .filter(_ -> change.isPresent())
-                .ifPresent(id -> user.journal().applications().restore(id, change.orElseThrow(), app.now()));
+                .ifPresent(id -> new ApplicationStore(user.journal()).restore(id, change.orElseThrow(), app.now()));
         context.redirect(PATH, HttpStatus.SEE_OTHER);
     }
 
@@ -145,8 +145,7 @@ public record ApplicationPages(AppContext app, Forecast forecast) implements Rou
         }
         Instant now = app.now();
         SubmissionId id = SubmissionId.next(now, app.random());
-        user.journal()
-                .applications()
+        new ApplicationStore(user.journal())
                 .begin(id, added.orElseThrow(), Optional.of(on).filter(app.today()::isAfter), now);
         toBoard(context, id.text());
     }
@@ -168,8 +167,7 @@ public record ApplicationPages(AppContext app, Forecast forecast) implements Rou
     private void complete(UserContext user, TrackedApplication planned, Application added, LocalDate on) {
         TrackedApplication.Change first = planned.changes().getFirst();
         if (on.isBefore(first.on())) {
-            user.journal()
-                    .applications()
+            new ApplicationStore(user.journal())
                     .begin(
                             new SubmissionId(planned.id()),
                             added,
@@ -189,8 +187,7 @@ public record ApplicationPages(AppContext app, Forecast forecast) implements Rou
             return;
         }
         if (!on.equals(application.since())) {
-            user.journal()
-                    .applications()
+            new ApplicationStore(user.journal())
                     .date(
                             new SubmissionId(application.id()),
                             application.reached().at(),
@@ -208,7 +205,7 @@ public record ApplicationPages(AppContext app, Forecast forecast) implements Rou
         context.contentType("text/calendar; charset=utf-8")
                 .header("Content-Disposition", "attachment; filename=applications.ics")
                 .result(ApplicationCalendar.of(
-                        board(app, user), user.journal().applications().revision(), app.now()));
+                        board(app, user), new ApplicationStore(user.journal()).revision(), app.now()));
     }
 
     TrackedApplication application(UserContext user, Context context) {
@@ -240,7 +237,8 @@ public record ApplicationPages(AppContext app, Forecast forecast) implements Rou
 
     void change(UserContext user, TrackedApplication application, Application after) {
         if (!after.equals(application.now())) {
-            user.journal().applications().add(new SubmissionId(application.id()), after, Optional.empty(), app.now());
+            new ApplicationStore(user.journal())
+                    .add(new SubmissionId(application.id()), after, Optional.empty(), app.now());
         }
     }
 
@@ -328,7 +326,7 @@ public record ApplicationPages(AppContext app, Forecast forecast) implements Rou
         Instant last = application.changes().getLast().at();
         if (FormParams.text(context, "at", 20).equals(String.valueOf(last.toEpochMilli()))) {
             keepNotes(user, application);
-            user.journal().applications().undo(new SubmissionId(application.id()), last, app.now());
+            new ApplicationStore(user.journal()).undo(new SubmissionId(application.id()), last, app.now());
         }
         if (application.changes().size() == 1) {
             context.redirect(

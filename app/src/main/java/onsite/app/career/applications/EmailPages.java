@@ -8,8 +8,8 @@ import java.util.Optional;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.refusal.Refusals;
+import onsite.app.platform.schedule.ApplicationStore;
 import onsite.app.platform.store.JournalEntries;
-import onsite.app.platform.store.JournalEntryKind;
 import onsite.app.platform.store.JournalEntryKind.Text;
 import onsite.app.platform.store.SubmissionId;
 import onsite.app.platform.web.Form;
@@ -58,8 +58,7 @@ public record EmailPages(AppContext app) implements Routes {
         TrackedApplication application = ApplicationPages.application(context, board);
         EmailType letter = letter(context);
         if (!application.sent(letter).contains(board.today())) { // a second click changes nothing
-            user.journal()
-                    .applications()
+            new ApplicationStore(user.journal())
                     .add(
                             new SubmissionId(application.id()),
                             application.now().after(letter, board.today()),
@@ -71,7 +70,7 @@ public record EmailPages(AppContext app) implements Routes {
     }
 
     private static JournalEntries<Text> signature(UserContext user) {
-        return user.journal().entries(JournalEntryKind.SIGNATURE);
+        return user.journal().entries(ApplicationEntries.SIGNATURE);
     }
 
     private void sign(UserContext user, Context context) {

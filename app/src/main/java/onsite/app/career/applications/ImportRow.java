@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import onsite.app.platform.store.ApplicationStore.ImportedApplication;
+import onsite.app.platform.schedule.ApplicationStore.ImportedApplication;
 import onsite.app.platform.text.Csv.Row;
 import onsite.app.platform.text.ImportDateParser;
 import onsite.career.application.Application;

@@ -10,7 +10,6 @@ import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.store.JournalEntries;
-import onsite.app.platform.store.JournalEntryKind;
 import onsite.app.platform.store.JournalEntryKind.Text;
 import onsite.app.platform.web.Form;
 import onsite.app.platform.web.FormParams;
@@ -80,6 +79,6 @@ public record InterviewDayPages(AppContext app) implements Routes {
     }
 
     private static JournalEntries<Text> wins(UserContext user) {
-        return user.journal().entries(JournalEntryKind.WIN);
+        return user.journal().entries(ApplicationEntries.WIN);
     }
 }

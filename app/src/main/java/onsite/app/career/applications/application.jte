@@ -123,7 +123,7 @@
       </form>
       <form method="post" action="${page}/undo" id="undoing"><input type="hidden" name="stay" value="1"><input type="hidden" name="at" value="${String.valueOf(view.lastChange())}"></form>
     </details>
-    <form method="post" action="${onsite.app.platform.web.TrashLink.delete(onsite.app.platform.store.Erasable.Type.APPLICATION, view.application().id())}">
+    <form method="post" action="${onsite.app.platform.web.TrashLink.delete(onsite.app.platform.store.erasure.Erasable.Type.APPLICATION, view.application().id())}">
       <button class="plain">Delete application</button>
     </form>
   </aside>

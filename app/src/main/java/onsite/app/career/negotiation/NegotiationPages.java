@@ -14,9 +14,8 @@ import onsite.app.platform.modelclient.LanguageModelClient;
 import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.rounds.VoteGuessView;
 import onsite.app.platform.session.EventCodec;
-import onsite.app.platform.store.JournalEntryKind;
-import onsite.app.platform.store.SessionEventLog;
-import onsite.app.platform.store.SessionEventLog.StoredEvent;
+import onsite.app.platform.session.SessionEventLog;
+import onsite.app.platform.session.SessionEventLog.StoredEvent;
 import onsite.app.platform.store.SubmissionId;
 import onsite.app.platform.web.Form;
 import onsite.app.platform.web.FormParams;
@@ -298,6 +297,6 @@ public record NegotiationPages(AppContext app) implements Routes {
     }
 
     private static SessionEventLog log(UserContext user) {
-        return user.journal().sessionEvents(JournalEntryKind.NEGOTIATION);
+        return new SessionEventLog(user.journal(), NegotiationEntries.KIND);
     }
 }

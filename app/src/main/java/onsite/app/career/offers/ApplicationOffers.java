@@ -6,10 +6,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import onsite.app.platform.context.UserContext;
+import onsite.app.platform.schedule.ApplicationStore;
 import onsite.app.platform.schedule.CompanyProfiles;
-import onsite.app.platform.store.ApplicationStore;
 import onsite.app.platform.store.JournalEntry;
-import onsite.app.platform.store.JournalEntryKind;
 import onsite.app.platform.store.SubmissionId;
 import onsite.career.application.Application;
 import onsite.career.application.ApplicationStage;
@@ -19,7 +18,7 @@ public record ApplicationOffers(UserContext user) {
 
     /// The ids of the offers from an application's company.
     public List<String> of(Application application) {
-        return user.journal().entries(JournalEntryKind.OFFER).current().stream()
+        return user.journal().entries(OfferEntries.OFFER).current().stream()
                 .filter(offer -> !ExampleOffers.isExample(offer.body().fields()))
                 .filter(offer -> isAt(application, offer.body().fields().getOrDefault("company", "")))
                 .map(JournalEntry::id)
@@ -28,7 +27,7 @@ public record ApplicationOffers(UserContext user) {
 
     /// Moves the company's open application to its offer; among several, the one that got furthest.
     void received(String company, LocalDate today, Instant now) {
-        ApplicationStore applications = user.journal().applications();
+        ApplicationStore applications = new ApplicationStore(user.journal());
         applications
                 .board(user.practice().zone(), today)
                 .open()

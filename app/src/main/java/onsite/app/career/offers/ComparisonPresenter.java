@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.app.career.offers.OffersView.Column;
 import onsite.app.platform.store.Journal;
-import onsite.app.platform.store.JournalEntryKind;
 import onsite.app.platform.web.FormParams;
 import onsite.career.offer.Compensation;
 import onsite.career.offer.ExchangeRates;
@@ -31,7 +30,7 @@ final class ComparisonPresenter {
     ComparisonPresenter(Journal journal) {
         wishes = OfferPreferences.of(journal);
         List<Own> all = new ArrayList<>();
-        for (var entry : journal.entries(JournalEntryKind.OFFER).current()) {
+        for (var entry : journal.entries(OfferEntries.OFFER).current()) {
             var form = OfferForm.stored(entry.body().fields());
             form.saved().ifPresent(offer -> all.add(new Own(entry.id(), offer, form.doubt())));
         }

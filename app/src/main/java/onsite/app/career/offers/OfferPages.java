@@ -12,7 +12,6 @@ import onsite.app.platform.context.UserContext;
 import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.store.JournalEntries;
 import onsite.app.platform.store.JournalEntry;
-import onsite.app.platform.store.JournalEntryKind;
 import onsite.app.platform.store.JournalEntryKind.Fields;
 import onsite.app.platform.web.Form;
 import onsite.app.platform.web.FormParams;
@@ -211,6 +210,6 @@ public record OfferPages(AppContext app) implements Routes {
     }
 
     private static JournalEntries<Fields> offers(UserContext user) {
-        return user.journal().entries(JournalEntryKind.OFFER);
+        return user.journal().entries(OfferEntries.OFFER);
     }
 }

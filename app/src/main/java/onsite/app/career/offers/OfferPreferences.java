@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import onsite.app.platform.store.Journal;
-import onsite.app.platform.store.JournalEntryKind;
 import onsite.app.platform.store.JournalEntryKind.Fields;
 import onsite.app.platform.web.Form;
 import onsite.app.platform.web.FormParams;
@@ -42,10 +41,7 @@ final class OfferPreferences {
     }
 
     static Map<String, String> of(Journal journal) {
-        return journal.entries(JournalEntryKind.WISHES)
-                .only()
-                .map(Fields::fields)
-                .orElse(Map.of());
+        return journal.entries(OfferEntries.WISHES).only().map(Fields::fields).orElse(Map.of());
     }
 
     /// The lowest yearly pay that the candidate would accept.
@@ -93,6 +89,6 @@ final class OfferPreferences {
     }
 
     static void put(Journal journal, Map<String, String> fields, Instant now) {
-        journal.entries(JournalEntryKind.WISHES).put(new Fields(fields), now);
+        journal.entries(OfferEntries.WISHES).put(new Fields(fields), now);
     }
 }

@@ -15,7 +15,6 @@ import onsite.app.platform.context.UserContext;
 import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.store.JournalEntries;
 import onsite.app.platform.store.JournalEntry;
-import onsite.app.platform.store.JournalEntryKind;
 import onsite.app.platform.store.JournalEntryKind.Fields;
 import onsite.app.platform.web.Form;
 import onsite.app.platform.web.FormParams;
@@ -167,6 +166,6 @@ public record PayPages(AppContext app) implements Routes {
     }
 
     private static JournalEntries<Fields> points(UserContext user) {
-        return user.journal().entries(JournalEntryKind.DATA_POINT);
+        return user.journal().entries(OfferEntries.DATA_POINT);
     }
 }

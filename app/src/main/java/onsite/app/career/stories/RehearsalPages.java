@@ -8,7 +8,7 @@ import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.registry.ExerciseRegistry;
-import onsite.app.platform.store.JournalEntryKind;
+import onsite.app.platform.stories.StoryEntries;
 import onsite.app.platform.stories.StoryFeedbackView;
 import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.PageLayout.Section;
@@ -47,11 +47,8 @@ record RehearsalPages(AppContext app) implements Routes {
     private void show(UserContext user, Context context) {
         ExerciseInfo exercise = exercise(user, context);
         String id = exercise.id().slug().text();
-        Story story = user.journal()
-                .entries(JournalEntryKind.STORY)
-                .find(id)
-                .orElseThrow()
-                .body();
+        Story story =
+                user.journal().entries(StoryEntries.KIND).find(id).orElseThrow().body();
         StoryTopics topics = StoryTopics.of(app.interview(), user);
         List<StoryTopics.Prompt> prompts = topics.prompts(story);
         Optional<StoryTopics.Prompt> prompt = FormParams.query(context, "question")

@@ -12,8 +12,8 @@ import onsite.app.platform.registry.PracticeMenuPlacement;
 import onsite.app.platform.store.Journal;
 import onsite.app.platform.store.JournalEntries;
 import onsite.app.platform.store.JournalEntry;
-import onsite.app.platform.store.JournalEntryKind;
 import onsite.app.platform.store.SingleEntryCache;
+import onsite.app.platform.stories.StoryEntries;
 import onsite.app.platform.web.Routes;
 import onsite.career.story.Story;
 import onsite.catalog.snapshot.LoadedContent;
@@ -31,7 +31,7 @@ public final class StoriesFeature implements Feature {
     @Override
     public ExercisesOfType exercisesOfType(LoadedContent content, Journal journal) {
         Map<Slug, Question> questions = content.interview().questions().questions();
-        JournalEntries<Story> stories = journal.entries(JournalEntryKind.STORY);
+        JournalEntries<Story> stories = journal.entries(StoryEntries.KIND);
         var exercises = new SingleEntryCache<List<ExerciseInfo>>();
         return new ExercisesOfType(
                 ExerciseRegistry.STORY,

@@ -11,7 +11,7 @@ import onsite.app.platform.practice.PracticeSnapshot;
 import onsite.app.platform.practice.SelfRatingService;
 import onsite.app.platform.store.Journal;
 import onsite.app.platform.store.JournalEntry;
-import onsite.app.platform.store.JournalEntryKind;
+import onsite.app.platform.stories.StoryEntries;
 import onsite.app.platform.stories.StoryExampleView;
 import onsite.app.platform.stories.StoryFeedbackView;
 import onsite.career.story.Story;
@@ -34,7 +34,7 @@ final class StoriesViewBuilder {
         this.app = app;
         journal = user.journal();
         level = user.level();
-        all = journal.entries(JournalEntryKind.STORY).current().stream()
+        all = journal.entries(StoryEntries.KIND).current().stream()
                 .filter(saved -> Slug.isSlug(saved.id()))
                 .toList();
         topics = StoryTopics.of(app.interview(), user);
@@ -66,7 +66,7 @@ final class StoriesViewBuilder {
                 open.map(saved -> told.get(all.indexOf(saved))),
                 StoryFeedbackView.of(ExampleStory.STORY),
                 app.interview().examples().stream().map(StoryExampleView::new).toList(),
-                removed.flatMap(journal.entries(JournalEntryKind.STORY)::find)
+                removed.flatMap(journal.entries(StoryEntries.KIND)::find)
                         .filter(JournalEntry::removed)
                         .map(this::told));
     }

@@ -18,8 +18,8 @@ import onsite.app.platform.refusal.RefusalException;
 import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.store.JournalEntries;
 import onsite.app.platform.store.JournalEntry;
-import onsite.app.platform.store.JournalEntryKind;
 import onsite.app.platform.store.SubmissionId;
+import onsite.app.platform.stories.StoryEntries;
 import onsite.app.platform.stories.StoryExampleView;
 import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.PageLayout.Section;
@@ -200,6 +200,6 @@ record StoryPages(AppContext app) implements Routes {
     }
 
     private static JournalEntries<Story> stories(UserContext user) {
-        return user.journal().entries(JournalEntryKind.STORY);
+        return user.journal().entries(StoryEntries.KIND);
     }
 }

@@ -11,7 +11,7 @@ import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.store.JournalEntry;
-import onsite.app.platform.store.JournalEntryKind;
+import onsite.app.platform.stories.StoryEntries;
 import onsite.career.story.Story;
 import onsite.exercise.interview.Level;
 import onsite.rubrics.Answer;
@@ -26,7 +26,7 @@ public record StorySubjects(AppContext app) implements SubjectSource {
     @Override
     public Optional<Subject> find(UserContext user, String id) {
         return user.journal()
-                .entries(JournalEntryKind.STORY)
+                .entries(StoryEntries.KIND)
                 .find(id)
                 .filter(saved -> !saved.removed())
                 .flatMap(saved -> of(saved, user.level()));

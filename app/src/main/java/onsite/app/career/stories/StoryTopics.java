@@ -8,9 +8,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 import onsite.app.platform.answers.StoryAnswers;
 import onsite.app.platform.context.UserContext;
+import onsite.app.platform.schedule.StoredInterviewTarget;
 import onsite.app.platform.store.JournalEntry;
-import onsite.app.platform.store.JournalEntryKind;
-import onsite.app.platform.store.StoredInterviewTarget;
+import onsite.app.platform.stories.StoryEntries;
 import onsite.career.story.Story;
 import onsite.career.story.StoryTopicCoverage;
 import onsite.career.story.StoryTopicCoverage.Topic;
@@ -56,7 +56,7 @@ public record StoryTopics(InterviewContent content, Optional<Company> company, O
         List<Topic> topics = new StoryTopics(
                         content, asking.filter(each -> !content.principles(each).isEmpty()), asking)
                 .all();
-        List<Story> stories = user.journal().entries(JournalEntryKind.STORY).current().stream()
+        List<Story> stories = user.journal().entries(StoryEntries.KIND).current().stream()
                 .map(JournalEntry::body)
                 .toList();
         if (stories.isEmpty()) {

@@ -19,7 +19,6 @@ import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.session.EventCodec;
 import onsite.app.platform.session.Session;
 import onsite.app.platform.session.SessionStore;
-import onsite.app.platform.store.JournalEntryKind;
 import onsite.app.platform.store.SubmissionId;
 import onsite.coach.session.SessionScore;
 import onsite.codebase.assisted.AssistedExercise;
@@ -56,7 +55,7 @@ record AssistedActions(
     static SessionStore.Format<AssistedEvent, AssistedRound> format(AssistedExercise exercise) {
         return new SessionStore.Format<>(
                 exercise.id(),
-                JournalEntryKind.ASSISTED,
+                AssistedEntries.KIND,
                 CODEC,
                 events -> AssistedRound.of(exercise, events),
                 AssistedDebrief::scoreOf);

@@ -19,6 +19,7 @@ import onsite.app.platform.context.UserContext;
 import onsite.app.platform.context.Workspace;
 import onsite.app.platform.editor.ChangedLines;
 import onsite.app.platform.modelclient.LanguageModelClient;
+import onsite.app.platform.modelclient.TokenUsage;
 import onsite.app.platform.practice.Recommendation;
 import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.rounds.DebriefView;
@@ -147,7 +148,7 @@ public final class AssistedSessionType implements SessionType<AssistedEvent, Ass
                 app.rooms()
                         .apply(user.person())
                         .withOptionalWords(mockRound, debrief.shared())
-                        .withUsage(user.journal().modelUsage(RoundState.subject(mockRound))),
+                        .withUsage(TokenUsage.of(user.journal(), RoundState.subject(mockRound))),
                 app.panels().help(app, user, mockRound),
                 advice,
                 session.address(),

@@ -14,6 +14,7 @@ import onsite.app.platform.context.AdviceParts;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.context.Workspace;
+import onsite.app.platform.modelclient.TokenUsage;
 import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.rounds.DebriefView;
@@ -24,7 +25,6 @@ import onsite.app.platform.session.SessionRunner;
 import onsite.app.platform.session.SessionStore;
 import onsite.app.platform.session.SessionType;
 import onsite.app.platform.session.SessionType.StartPage;
-import onsite.app.platform.store.JournalEntryKind;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.codebase.change.ChangeCatalog;
 import onsite.codebase.change.ChangeEvent;
@@ -39,7 +39,7 @@ record ChangeSessionType(AppContext app, Supplier<ChangeCatalog> catalog)
         implements SessionType<ChangeEvent, ChangeRound> {
     static final SessionStore.Format<ChangeEvent, ChangeRound> FORMAT = new SessionStore.Format<>(
             ExerciseRegistry.CHANGE_REVIEWS,
-            JournalEntryKind.CODE_REVIEW,
+            ReviewEntries.KIND,
             EventCodec.of(ChangeEvent.class, "do").withJson(PullRequest.class).withJson(ChangeEvent.Edited.class),
             events -> ChangeRound.of(ExerciseRegistry.CHANGE_REVIEWS.slug(), events),
             ChangeRound::score);
@@ -122,7 +122,7 @@ record ChangeSessionType(AppContext app, Supplier<ChangeCatalog> catalog)
                 app.rooms()
                         .apply(user.person())
                         .withOptionalWords(mockRound, measured)
-                        .withUsage(user.journal().modelUsage(RoundState.subject(mockRound))),
+                        .withUsage(TokenUsage.of(user.journal(), RoundState.subject(mockRound))),
                 session.state().submitted(),
                 onward,
                 advice.map(AdviceParts::next).orElseGet(() -> user.next(exercise.id())),

@@ -19,6 +19,7 @@ import onsite.app.platform.context.AdviceParts;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.context.Workspace;
+import onsite.app.platform.modelclient.TokenUsage;
 import onsite.app.platform.practice.PracticeSnapshot;
 import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.registry.ExerciseRegistry;
@@ -28,7 +29,6 @@ import onsite.app.platform.session.Session;
 import onsite.app.platform.session.SessionRunner;
 import onsite.app.platform.session.SessionStore;
 import onsite.app.platform.session.SessionType;
-import onsite.app.platform.store.JournalEntryKind;
 import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.codebase.review.ProgramReview;
@@ -57,7 +57,7 @@ record CodeReviewSessionType(
     public SessionStore.Format<ReviewEvent, ReviewRound> format(ExerciseInfo exercise) {
         return new SessionStore.Format<>(
                 exercise.id(),
-                JournalEntryKind.CODE_REVIEW,
+                ReviewEntries.KIND,
                 CODEC,
                 events -> ReviewRound.of(exercise.id().slug(), events)
                         .filter(_ -> !exercise.equals(CodeReviewFeature.CHANGES)),
@@ -141,7 +141,7 @@ record CodeReviewSessionType(
                 app.rooms()
                         .apply(user.person())
                         .withOptionalWords(mockRound, measured.shared())
-                        .withUsage(user.journal().modelUsage(RoundState.subject(mockRound))),
+                        .withUsage(TokenUsage.of(user.journal(), RoundState.subject(mockRound))),
                 app.panels().help(app, user, mockRound),
                 advice);
         app.show(request, "exercises/codereview/debrief", "Debrief: " + exercise.name(), Section.PRACTICE, debrief);

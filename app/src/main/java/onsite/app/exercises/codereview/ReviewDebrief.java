@@ -55,7 +55,7 @@ public record ReviewDebrief(
     }
 
     /// Adds what a mock round knows: the reading of the candidate's words, and the interviewer's help.
-    ReviewDebrief inRound(DebriefView withWords, Html given, Optional<AdviceParts> advised) {
+    public ReviewDebrief inRound(DebriefView withWords, Html given, Optional<AdviceParts> advised) {
         return new ReviewDebrief(
                 withWords, reviews, onward, advised.map(AdviceParts::next).orElse(next), given, advised);
     }

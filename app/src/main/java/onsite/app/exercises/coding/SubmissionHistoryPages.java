@@ -6,6 +6,7 @@ import io.javalin.http.HttpStatus;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import onsite.app.platform.attempts.PracticeEntryLog;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.editor.SubmissionView;
@@ -45,7 +46,7 @@ public record SubmissionHistoryPages(AppContext app) implements Routes {
 
     private void correct(UserContext user, Context context) {
         StoredSubmission stored = user.lookup().submissionEvenIfHidden(context);
-        user.journal().done().correct(stored.id(), FormParams.rating(context), app.now());
+        new PracticeEntryLog(user.journal()).correct(stored.id(), FormParams.rating(context), app.now());
         context.redirect("/submissions/" + stored.id().text(), HttpStatus.SEE_OTHER);
     }
 

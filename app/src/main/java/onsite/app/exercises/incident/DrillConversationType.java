@@ -20,7 +20,6 @@ import onsite.app.platform.session.Session;
 import onsite.app.platform.session.SessionRunner;
 import onsite.app.platform.session.SessionStore;
 import onsite.app.platform.session.SessionType;
-import onsite.app.platform.store.JournalEntryKind;
 import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.exercise.ExerciseId;
@@ -45,7 +44,7 @@ record DrillConversationType(AppContext app, Function<Slug, Drill> drills)
     public SessionStore.Format<ShiftEvent, DrillConversation> format(ExerciseInfo exercise) {
         return new SessionStore.Format<>(
                 exercise.id(),
-                JournalEntryKind.SHIFT,
+                ShiftEntries.KIND,
                 IncidentAttemptLog.CODEC,
                 events -> events.getFirst().event() instanceof ShiftEvent.Begin begin
                                 && begin.exercise().equals(exercise.id().text())

@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
+import onsite.app.platform.attempts.PracticeEntry;
+import onsite.app.platform.attempts.PracticeEntryLog;
 import onsite.app.platform.refusal.RefusalException;
 import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.session.EventCodec;
+import onsite.app.platform.session.SessionEventLog;
 import onsite.app.platform.store.Journal;
-import onsite.app.platform.store.JournalEntryKind;
-import onsite.app.platform.store.PracticeEntry;
-import onsite.app.platform.store.SessionEventLog;
 import onsite.app.platform.store.SubmissionId;
 import onsite.coach.memory.Rating;
 import onsite.exercise.ExerciseId;
@@ -58,7 +58,7 @@ final class IncidentAttemptLog {
 
     IncidentAttemptLog(Journal journal, Clock clock) {
         this.journal = journal;
-        this.log = journal.sessionEvents(JournalEntryKind.SHIFT);
+        this.log = new SessionEventLog(journal, ShiftEntries.KIND);
         this.clock = clock;
     }
 
@@ -119,7 +119,7 @@ final class IncidentAttemptLog {
 
     /// Records an attempt's rating for the study plan. Idempotent.
     void rate(Attempt attempt, ExerciseId exercise, Rating rating, String reason, int seconds) {
-        journal.done()
+        new PracticeEntryLog(journal)
                 .add(PracticeEntry.scored(
                         exercise, attempt.id(), rating, reason, DrillRating.practiceTime(seconds), clock.instant()));
     }

@@ -5,13 +5,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.app.platform.context.Feature;
+import onsite.app.platform.registry.CustomExercise;
 import onsite.app.platform.registry.ExercisesOfType;
 import onsite.app.platform.registry.PracticeMenuPlacement;
-import onsite.app.platform.store.CustomExercise;
 import onsite.app.platform.store.Journal;
 import onsite.app.platform.store.JournalEntries;
 import onsite.app.platform.store.JournalEntry;
-import onsite.app.platform.store.JournalEntryKind;
 import onsite.app.platform.store.SingleEntryCache;
 import onsite.catalog.snapshot.LoadedContent;
 import onsite.exercise.ExerciseId;
@@ -25,7 +24,7 @@ public final class ExternalExercisesFeature implements Feature {
 
     @Override
     public ExercisesOfType exercisesOfType(LoadedContent content, Journal journal) {
-        JournalEntries<CustomExercise> own = journal.entries(JournalEntryKind.OWN_EXERCISE);
+        JournalEntries<CustomExercise> own = journal.entries(CustomExercise.KIND);
         var exercises = new SingleEntryCache<List<ExerciseInfo>>();
         return new ExercisesOfType(
                 ExerciseId.OWN,

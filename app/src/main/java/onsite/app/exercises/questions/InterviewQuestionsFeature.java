@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import onsite.app.platform.answers.QuestionFinder;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.Feature;
+import onsite.app.platform.pasted.PastedQuestion;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.registry.ExercisesOfType;
 import onsite.app.platform.registry.PracticeMenuPlacement;
@@ -16,7 +17,6 @@ import onsite.app.platform.roundformats.RoundFormat;
 import onsite.app.platform.roundformats.RoundLength;
 import onsite.app.platform.rounds.RoundRule;
 import onsite.app.platform.store.Journal;
-import onsite.app.platform.store.JournalEntryKind;
 import onsite.app.platform.store.SingleEntryCache;
 import onsite.app.platform.web.Routes;
 import onsite.app.platform.web.Tab;
@@ -53,7 +53,7 @@ public final class InterviewQuestionsFeature implements Feature {
         List<ExerciseInfo> questions = all.questions().values().stream()
                 .map(question -> exercise(question, all.theme(question)))
                 .toList();
-        var pasted = journal.entries(JournalEntryKind.PASTED_QUESTION);
+        var pasted = journal.entries(PastedQuestion.KIND);
         var both = new SingleEntryCache<List<ExerciseInfo>>();
         return new ExercisesOfType(
                 ExerciseId.QUESTION,

@@ -7,12 +7,11 @@ import java.util.Map;
 import java.util.Optional;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
+import onsite.app.platform.pasted.PastedQuestion;
 import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.store.JournalEntries;
 import onsite.app.platform.store.JournalEntry;
-import onsite.app.platform.store.JournalEntryKind;
-import onsite.app.platform.store.PastedQuestion;
 import onsite.app.platform.web.Form;
 import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.PageLayout.Section;
@@ -166,6 +165,6 @@ public record PastedQuestionPages(AppContext app) implements Routes {
     }
 
     private static JournalEntries<PastedQuestion> stored(UserContext user) {
-        return user.journal().entries(JournalEntryKind.PASTED_QUESTION);
+        return user.journal().entries(PastedQuestion.KIND);
     }
 }

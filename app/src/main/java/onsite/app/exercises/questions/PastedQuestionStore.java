@@ -4,10 +4,9 @@ import java.util.List;
 import java.util.Optional;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
+import onsite.app.platform.pasted.PastedQuestion;
 import onsite.app.platform.store.JournalEntries;
 import onsite.app.platform.store.JournalEntry;
-import onsite.app.platform.store.JournalEntryKind;
-import onsite.app.platform.store.PastedQuestion;
 import onsite.exercise.interview.Question;
 
 /// Adds to one person's pasted behavioral questions and lines of their résumé.
@@ -17,7 +16,7 @@ record PastedQuestionStore(AppContext app, UserContext user) {
             + " behavioral questions and résumé lines. Delete one first.";
 
     JournalEntries<PastedQuestion> entries() {
-        return user.journal().entries(JournalEntryKind.PASTED_QUESTION);
+        return user.journal().entries(PastedQuestion.KIND);
     }
 
     /// Returns its id, which is the earlier one if it's there already; empty if there's no room for it.

@@ -11,9 +11,8 @@ import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.modelclient.LanguageModelClient;
 import onsite.app.platform.modelclient.LlmEndpoint;
+import onsite.app.platform.pasted.PastedQuestion;
 import onsite.app.platform.store.JournalEntry;
-import onsite.app.platform.store.JournalEntryKind;
-import onsite.app.platform.store.PastedQuestion;
 import onsite.app.platform.web.Form;
 import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.PageLayout.Section;
@@ -152,7 +151,7 @@ public final class ResumePages implements Routes {
     }
 
     static List<JournalEntry<PastedQuestion>> savedLines(UserContext user) {
-        return user.journal().entries(JournalEntryKind.PASTED_QUESTION).current().stream()
+        return user.journal().entries(PastedQuestion.KIND).current().stream()
                 .filter(entry ->
                         entry.body().kind() == PastedQuestion.Kind.RESUME_LINE && QuestionFinder.hasValidId(entry))
                 .toList();

@@ -1,4 +1,4 @@
-@import onsite.app.platform.store.Erasable
+@import onsite.app.platform.store.erasure.Erasable
 @param onsite.app.platform.web.PageLayout chrome
 @param onsite.app.exercises.questions.PastedQuestionPages.New view
 @template.platform.web.layout(chrome = chrome, content = @`

@@ -1,4 +1,4 @@
-@import onsite.app.platform.store.PastedQuestion
+@import onsite.app.platform.pasted.PastedQuestion
 @param onsite.app.platform.web.PageLayout chrome
 @param onsite.app.exercises.questions.ResumePages.Saved view
 @template.platform.web.layout(chrome = chrome, content = @`

@@ -11,11 +11,13 @@ import onsite.app.platform.compat.LegacyDesignResult;
 import onsite.app.platform.context.AdviceParts;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.drawing.DesignCanvas;
+import onsite.app.platform.modelclient.TokenUsage;
 import onsite.app.platform.practice.LessonProgress;
 import onsite.app.platform.practice.Recommendation;
 import onsite.app.platform.rounds.DebriefView;
 import onsite.app.platform.rounds.DebriefView.Link;
 import onsite.app.platform.rounds.MockRoundLinker;
+import onsite.app.platform.rounds.ReadingStore;
 import onsite.app.platform.rounds.ReadingView;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.session.Session;
@@ -86,7 +88,7 @@ public record DesignDebrief(
         Optional<SimulationOutcome> outcome =
                 dive.map(it -> over.measured().get(it.id())).or(over::measuredPeak);
         DebriefView shared = shared(session, user, rounds, links(over, lessons))
-                .withUsage(user.journal().modelUsage(RoundState.subject(over.mockRound())));
+                .withUsage(TokenUsage.of(user.journal(), RoundState.subject(over.mockRound())));
         Optional<RoundState> round = DesignSessionType.round(user, over.mockRound());
         boolean hides = hidesAnswers(over, advice);
         Optional<String> fix = !hides && needsRepair(over, marks)
@@ -99,9 +101,7 @@ public record DesignDebrief(
                 fix,
                 onward.isEmpty() && fix.isEmpty() ? advice.flatMap(AdviceParts::next) : Optional.empty(),
                 outcome.map(it -> DesignCanvas.inInterview(over.board(), "", it.busy())),
-                new DesignComparisons(
-                                over,
-                                round.flatMap(it -> user.journal().readings().find(it.subject())))
+                new DesignComparisons(over, round.flatMap(it -> new ReadingStore(user.journal()).find(it.subject())))
                         .all(),
                 over,
                 ReferenceDesign.of(over.interview(), over.scale()),
@@ -158,7 +158,7 @@ public record DesignDebrief(
     /// The stored score, without the points for notes that the reader didn't find in the candidate's words.
     private static SessionScore backedScore(Session<DesignEvent, DesignSession> session, UserContext user) {
         return DesignSessionType.round(user, session.state().mockRound())
-                .flatMap(round -> user.journal().readings().find(round.subject()))
+                .flatMap(round -> new ReadingStore(user.journal()).find(round.subject()))
                 .flatMap(reading -> new ModelClaims(session.state()).withoutRejected(reading))
                 .map(DesignDebrief::scoreOf)
                 .orElseGet(session::score);

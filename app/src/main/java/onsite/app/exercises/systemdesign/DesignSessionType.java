@@ -16,6 +16,7 @@ import onsite.app.platform.modelclient.BackgroundRequests;
 import onsite.app.platform.modelclient.StoredRemark;
 import onsite.app.platform.practice.LessonProgress;
 import onsite.app.platform.registry.ExerciseRegistry;
+import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.session.EventCodec;
 import onsite.app.platform.session.Session;
@@ -25,7 +26,6 @@ import onsite.app.platform.session.SessionStore;
 import onsite.app.platform.session.SessionType;
 import onsite.app.platform.session.SessionType.GuessStep;
 import onsite.app.platform.session.SessionType.StartPage;
-import onsite.app.platform.store.JournalEntryKind;
 import onsite.app.platform.store.SerialTaskRunner;
 import onsite.app.platform.store.SessionId;
 import onsite.app.platform.text.Json;
@@ -104,7 +104,7 @@ record DesignSessionType(
                         : Optional.empty();
         return new SessionStore.Format<>(
                 exercise,
-                JournalEntryKind.DESIGN_INTERVIEW,
+                DesignEntries.KIND,
                 CODEC,
                 events -> replay.apply(events, SavedLines.NONE),
                 DesignDebrief::scoreOf,
@@ -198,8 +198,7 @@ record DesignSessionType(
     }
 
     static Optional<RoundState> round(UserContext user, String id) {
-        return SessionId.of(id)
-                .flatMap(it -> RoundState.of(user.journal().sessions().of(it)));
+        return SessionId.of(id).flatMap(it -> RoundState.of(new MockEventLog(user.journal()).of(it)));
     }
 
     /// The time that the interview's mock round allows for it, which in a loop is the company's.

@@ -4,12 +4,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import onsite.app.platform.pasted.PastedDesign;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.store.Journal;
 import onsite.app.platform.store.JournalEntries;
 import onsite.app.platform.store.JournalEntry;
-import onsite.app.platform.store.JournalEntryKind;
-import onsite.app.platform.store.PastedDesign;
 import onsite.coach.session.TimedEvent;
 import onsite.exercise.Difficulty;
 import onsite.exercise.ExerciseId;
@@ -26,7 +25,7 @@ record PastedDesigns(Journal journal) {
     static final String CHAPTER = "Pasted questions";
 
     JournalEntries<PastedDesign> entries() {
-        return journal.entries(JournalEntryKind.PASTED_DESIGN);
+        return journal.entries(PastedDesign.KIND);
     }
 
     /// An edited export may have an id that could be taken for a built-in design's.

@@ -6,6 +6,7 @@ import java.util.Optional;
 import onsite.app.platform.context.AdviceParts;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.drawing.DesignCanvas;
+import onsite.app.platform.modelclient.TokenUsage;
 import onsite.app.platform.practice.SelfRatingView;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.rounds.DebriefView;
@@ -42,7 +43,7 @@ public record UnsimulatedDebrief(
         boolean hasDrawn = over.design().hasDrawn();
         DebriefView shared = rounds.withWords(over.mockRound(), plain, 0)
                 .withNote(hasDrawn ? "" : "You can't get a yes without a drawing.")
-                .withUsage(user.journal().modelUsage(RoundState.subject(over.mockRound())));
+                .withUsage(TokenUsage.of(user.journal(), RoundState.subject(over.mockRound())));
         Optional<SelfRatingView> rating = exercise.filter(it -> user.practice()
                         .now()
                         .of(it.id())

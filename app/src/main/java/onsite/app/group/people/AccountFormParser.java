@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Objects;
 import onsite.app.platform.refusal.RefusalException;
 import onsite.app.platform.refusal.Refusals;
-import onsite.app.platform.store.AuthTokenStore;
 import onsite.app.platform.web.Form;
 import onsite.app.platform.web.FormParams;
 

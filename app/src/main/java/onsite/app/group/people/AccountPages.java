@@ -8,10 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.refusal.Refusals;
-import onsite.app.platform.store.AuthToken;
-import onsite.app.platform.store.Member;
 import onsite.app.platform.web.Form;
 import onsite.app.platform.web.FormParams;
+import onsite.app.platform.web.Member;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.app.platform.web.RequestIdentity;
 import onsite.app.platform.web.Routes;
@@ -48,7 +47,7 @@ public record AccountPages(AppContext app, AuthService auth) implements Routes {
     }
 
     private List<AuthToken> tokens(Context context) {
-        return app.store().authTokens().of(member(context).person(), AuthToken.Kind.TOKEN, app.now());
+        return new AuthTokenStore(app.store()).of(member(context).person(), AuthToken.Kind.TOKEN, app.now());
     }
 
     private void show(Context context, Form form, String token) {
@@ -120,14 +119,13 @@ public record AccountPages(AppContext app, AuthService auth) implements Routes {
         if (tokens(context).size() >= TOKENS_MAX) {
             throw Refusals.conflict("Too many tokens", "You have " + TOKENS_MAX + " tokens. Withdraw one first.");
         }
-        String token = app.store()
-                .authTokens()
+        String token = new AuthTokenStore(app.store())
                 .issue(AuthToken.Kind.TOKEN, member(context).person(), note, app.now());
         show(context, form(context), token);
     }
 
     private void withdrawToken(Context context) {
-        app.store().authTokens().withdraw(AuthTokenListItem.named(context, tokens(context)));
+        new AuthTokenStore(app.store()).withdraw(AuthTokenListItem.named(context, tokens(context)));
         context.redirect(PATH, HttpStatus.SEE_OTHER);
     }
 

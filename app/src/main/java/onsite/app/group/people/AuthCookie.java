@@ -3,7 +3,6 @@ package onsite.app.group.people;
 import io.javalin.http.Context;
 import java.time.Duration;
 import java.util.Optional;
-import onsite.app.platform.store.AuthToken;
 import onsite.app.platform.web.GroupInfo;
 import onsite.app.platform.web.RequestIdentity;
 

@@ -13,13 +13,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import onsite.app.platform.refusal.Refusals;
-import onsite.app.platform.store.AuthToken;
-import onsite.app.platform.store.Member;
-import onsite.app.platform.store.MemberStore;
-import onsite.app.platform.store.Role;
 import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.GroupInfo;
+import onsite.app.platform.web.Member;
 import onsite.app.platform.web.RequestIdentity;
+import onsite.app.platform.web.Role;
 import onsite.app.platform.web.RouteAccess;
 import onsite.app.platform.web.Routes;
 

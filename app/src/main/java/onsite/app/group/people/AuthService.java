@@ -4,13 +4,11 @@ import java.time.Clock;
 import java.util.Optional;
 import onsite.app.platform.refusal.RefusalException;
 import onsite.app.platform.refusal.Refusals;
-import onsite.app.platform.store.AuthToken;
 import onsite.app.platform.store.GroupScope;
-import onsite.app.platform.store.LoginRateLimiter;
-import onsite.app.platform.store.Member;
 import onsite.app.platform.store.PersonId;
 import onsite.app.platform.store.Store;
 import onsite.app.platform.web.Form;
+import onsite.app.platform.web.Member;
 
 /// Authenticates members and manages their passwords. Each sign-in method returns the secret for the session cookie.
 ///
@@ -35,18 +33,18 @@ final class AuthService {
         String hash = passwords.hash(password);
         return store.callInTransaction(GroupScope.ACCOUNTS, () -> {
             AuthToken own = invitations.open(invitation);
-            if (store.members().withEmail(email).isPresent()) {
+            if (new MemberStore(store).withEmail(email).isPresent()) {
                 form.complain("email", "Somebody has already joined with this email.");
             }
-            DisplayNames.objection(name, store.members().all())
+            DisplayNames.objection(name, new MemberStore(store).all())
                     .or(() -> invitations.objection(name, Optional.of(own)))
                     .ifPresent(why -> form.complain("name", why));
             if (form.hasComplaints()) {
                 return Optional.empty();
             }
             PersonId person = invitations.accept(invitation, name).person();
-            store.members().setPassword(person, email, hash);
-            store.loginRateLimiter().forget(email);
+            new MemberStore(store).setPassword(person, email, hash);
+            new LoginRateLimiter(store).forget(email);
             return Optional.of(admit(person));
         });
     }
@@ -55,21 +53,21 @@ final class AuthService {
     ///
     /// @throws RefusalException after too many attempts, even if this one is right
     Optional<String> signIn(String email, String password) {
-        Optional<PersonId> person = store.members().withEmail(email).map(Member::person);
-        Optional<String> hash = person.flatMap(store.members()::password);
+        Optional<PersonId> person = new MemberStore(store).withEmail(email).map(Member::person);
+        Optional<String> hash = person.flatMap(new MemberStore(store)::password);
         boolean right = passwords.matches(password, hash);
         return store.callInTransaction(GroupScope.ACCOUNTS, () -> {
-            if (!store.loginRateLimiter().allow(email, clock.instant())) {
+            if (!new LoginRateLimiter(store).allow(email, clock.instant())) {
                 throw Refusals.tooMany(
                         "Too many attempts",
                         "Somebody has tried too many passwords for this email. Wait %d minutes, or ask an administrator for a link to reset it."
                                 .formatted(LoginRateLimiter.WINDOW.toMinutes()));
             }
             // The password may have been changed while it was checked.
-            if (!right || !person.flatMap(store.members()::password).equals(hash)) {
+            if (!right || !person.flatMap(new MemberStore(store)::password).equals(hash)) {
                 return Optional.empty();
             }
-            store.loginRateLimiter().forget(email);
+            new LoginRateLimiter(store).forget(email);
             return person.map(this::admit);
         });
     }
@@ -79,7 +77,7 @@ final class AuthService {
     /// @throws RefusalException if there's neither an account nor an invitation
     String signIn(OidcProvider.Identity identity, Optional<String> invitation) {
         return store.callInTransaction(GroupScope.ACCOUNTS, () -> {
-            Optional<Member> known = store.members().withOidcSubject(identity.issuer(), identity.subject());
+            Optional<Member> known = new MemberStore(store).withOidcSubject(identity.issuer(), identity.subject());
             known.ifPresent(member -> invitation.ifPresent(secret -> invitations.enroll(secret, member)));
             return admit(known.orElseGet(() -> join(identity, invitation)).person());
         });
@@ -92,9 +90,8 @@ final class AuthService {
                     "Ask your teacher or administrator for an invitation, and open its link.");
         }
         Member member = invitations.accept(
-                invitation.get(),
-                DisplayNames.available(identity.name(), store.members().all()));
-        store.members().setSubject(member.person(), identity.issuer(), identity.subject());
+                invitation.get(), DisplayNames.available(identity.name(), new MemberStore(store).all()));
+        new MemberStore(store).setSubject(member.person(), identity.issuer(), identity.subject());
         return member;
     }
 
@@ -114,13 +111,13 @@ final class AuthService {
         var _ = email(member);
         String email = form.value("email");
         store.inTransaction(GroupScope.ACCOUNTS, () -> {
-            if (store.members()
+            if (new MemberStore(store)
                     .withEmail(email)
                     .filter(other -> !other.person().equals(member.person()))
                     .isPresent()) {
                 form.complain("email", "Another account has this email.");
             } else {
-                store.members().setEmail(member.person(), email);
+                new MemberStore(store).setEmail(member.person(), email);
             }
         });
     }
@@ -131,8 +128,8 @@ final class AuthService {
     String offerReset(Member member) {
         var _ = email(member);
         return store.callInTransaction(GroupScope.ACCOUNTS, () -> {
-            store.authTokens().withdrawAll(member.person(), AuthToken.Kind.RESET);
-            return store.authTokens().issue(AuthToken.Kind.RESET, member.person(), "", clock.instant());
+            new AuthTokenStore(store).withdrawAll(member.person(), AuthToken.Kind.RESET);
+            return new AuthTokenStore(store).issue(AuthToken.Kind.RESET, member.person(), "", clock.instant());
         });
     }
 
@@ -149,15 +146,15 @@ final class AuthService {
         String hash = passwords.hash(password);
         return store.callInTransaction(GroupScope.ACCOUNTS, () -> {
             Member member = holder(kind, proof);
-            store.members().setPassword(member.person(), email(member), hash);
-            store.loginRateLimiter().forget(email(member));
+            new MemberStore(store).setPassword(member.person(), email(member), hash);
+            new LoginRateLimiter(store).forget(email(member));
             signOutEverywhere(member.person());
             return admit(member.person());
         });
     }
 
     private Member holder(AuthToken.Kind kind, String secret) {
-        return store.members()
+        return new MemberStore(store)
                 .holding(kind, secret, clock.instant())
                 .orElseThrow(() -> Refusals.notFound(
                         "This link no longer works",
@@ -173,21 +170,21 @@ final class AuthService {
     }
 
     private String admit(PersonId person) {
-        return store.authTokens().issue(AuthToken.Kind.BROWSER, person, "", clock.instant());
+        return new AuthTokenStore(store).issue(AuthToken.Kind.BROWSER, person, "", clock.instant());
     }
 
     void signOut(String cookie) {
-        store.authTokens()
+        new AuthTokenStore(store)
                 .find(AuthToken.Kind.BROWSER, cookie, clock.instant())
-                .ifPresent(store.authTokens()::withdraw);
+                .ifPresent(new AuthTokenStore(store)::withdraw);
     }
 
     /// Also revokes API tokens: an intruder may have created one.
     void signOutEverywhere(PersonId person) {
         store.inTransaction(GroupScope.ACCOUNTS, () -> {
-            store.authTokens().withdrawAll(person, AuthToken.Kind.BROWSER);
-            store.authTokens().withdrawAll(person, AuthToken.Kind.TOKEN);
-            store.authTokens().withdrawAll(person, AuthToken.Kind.RESET);
+            new AuthTokenStore(store).withdrawAll(person, AuthToken.Kind.BROWSER);
+            new AuthTokenStore(store).withdrawAll(person, AuthToken.Kind.TOKEN);
+            new AuthTokenStore(store).withdrawAll(person, AuthToken.Kind.RESET);
         });
     }
 }

@@ -4,7 +4,6 @@ import io.javalin.http.Context;
 import java.util.List;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.refusal.Refusals;
-import onsite.app.platform.store.AuthToken;
 
 /// A row in a list of revocable tokens or invitations.
 public record AuthTokenListItem(long n, String note, String role, String until) {

@@ -10,17 +10,14 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.refusal.Refusals;
-import onsite.app.platform.store.AuthToken;
-import onsite.app.platform.store.Classroom;
-import onsite.app.platform.store.ClassroomStore;
 import onsite.app.platform.store.GroupScope;
-import onsite.app.platform.store.Member;
-import onsite.app.platform.store.Role;
 import onsite.app.platform.web.Form;
 import onsite.app.platform.web.FormParams;
+import onsite.app.platform.web.Member;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.app.platform.web.RepeatedForms;
 import onsite.app.platform.web.RequestIdentity;
+import onsite.app.platform.web.Role;
 import onsite.app.platform.web.RouteAccess;
 import onsite.app.platform.web.Routes;
 import onsite.exercise.text.HumanFormat;
@@ -75,9 +72,8 @@ public final class ClassroomPages implements Routes {
     }
 
     private List<Member> students() {
-        return app.store().members().all().stream()
-                .filter(member -> member.role() == Role.MEMBER)
-                .toList();
+        return new MemberStore(app.store())
+                .all().stream().filter(member -> member.role() == Role.MEMBER).toList();
     }
 
     private Form form(Context context, String roster) {
@@ -176,7 +172,7 @@ public final class ClassroomPages implements Routes {
                         GroupScope.ACCOUNTS,
                         () -> invitations.to(classroom).stream()
                                 .filter(each -> chosen.equals("all") || chosen.equals(String.valueOf(each.n())))
-                                .forEach(app.store().authTokens()::withdraw));
+                                .forEach(new AuthTokenStore(app.store())::withdraw));
         back(context, classroom.n());
     }
 
@@ -206,8 +202,7 @@ public final class ClassroomPages implements Routes {
             if (member.isPresent()) {
                 classrooms.enroll(classroom.n(), member.get().person());
                 found.add(member.get().name());
-                pending.getOrDefault(person.note(), List.of())
-                        .forEach(app.store().authTokens()::withdraw);
+                pending.getOrDefault(person.note(), List.of()).forEach(new AuthTokenStore(app.store())::withdraw);
             } else if (!pending.containsKey(person.note())) {
                 unknown.add(person);
             }

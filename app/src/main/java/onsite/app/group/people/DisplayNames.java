@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import onsite.app.platform.store.Member;
+import onsite.app.platform.web.Member;
 
 /// Decides whether somebody could mistake one member's name for another's.
 ///
@@ -48,7 +48,7 @@ final class DisplayNames {
     /// Why a name can't be used; empty if it can.
     ///
     /// @param others everyone but the person who wants it
-    static Optional<String> objection(String name, List<Member> others) {
+    public static Optional<String> objection(String name, List<Member> others) {
         if (spelling(name).isEmpty()) {
             return Optional.of("Enter a name with at least one letter or digit.");
         }
@@ -62,7 +62,7 @@ final class DisplayNames {
     }
 
     /// For a name that its owner didn't type: numbers it if it's taken, as in `Ines (2)`.
-    static String available(String name, List<Member> others) {
+    public static String available(String name, List<Member> others) {
         boolean readable = !spelling(name).isEmpty() && !MIXED.matcher(name).find();
         String wanted = readable ? name : "New member";
         String free = wanted;

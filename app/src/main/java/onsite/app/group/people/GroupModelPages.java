@@ -15,8 +15,8 @@ import onsite.app.platform.modelclient.ExamView;
 import onsite.app.platform.modelclient.LanguageModelClient;
 import onsite.app.platform.modelclient.LanguageModels;
 import onsite.app.platform.modelclient.LlmEndpoint;
+import onsite.app.platform.modelclient.TokenUsage;
 import onsite.app.platform.store.PersonId;
-import onsite.app.platform.store.TokenUsage;
 import onsite.app.platform.web.Form;
 import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.PageLayout.Section;
@@ -89,13 +89,14 @@ public record GroupModelPages(AppContext app) implements Routes {
         Map<PersonId, TokenUsage> today = models.store().usageSince(models.today());
         Map<PersonId, TokenUsage> lately =
                 models.store().usageSince(models.today().minusDays(DAYS_SHOWN - 1));
-        return app.store().members().all().stream()
-                .filter(member -> lately.containsKey(member.person()))
-                .map(member -> new Row(
-                        member.name(),
-                        today.getOrDefault(member.person(), TokenUsage.NONE),
-                        lately.getOrDefault(member.person(), TokenUsage.NONE)))
-                .sorted(Comparator.comparingLong(row -> -row.lately().requests()))
-                .toList();
+        return new MemberStore(app.store())
+                .all().stream()
+                        .filter(member -> lately.containsKey(member.person()))
+                        .map(member -> new Row(
+                                member.name(),
+                                today.getOrDefault(member.person(), TokenUsage.NONE),
+                                lately.getOrDefault(member.person(), TokenUsage.NONE)))
+                        .sorted(Comparator.comparingLong(row -> -row.lately().requests()))
+                        .toList();
     }
 }

@@ -6,13 +6,10 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import onsite.app.platform.refusal.RefusalException;
 import onsite.app.platform.refusal.Refusals;
-import onsite.app.platform.store.AuthToken;
-import onsite.app.platform.store.Classroom;
-import onsite.app.platform.store.ClassroomStore;
 import onsite.app.platform.store.GroupScope;
-import onsite.app.platform.store.Member;
-import onsite.app.platform.store.Role;
 import onsite.app.platform.store.Store;
+import onsite.app.platform.web.Member;
+import onsite.app.platform.web.Role;
 
 /// Issues and accepts invitations, the only way to an account. Each is single-use; viewing it doesn't consume it.
 public record InvitationService(Store store, Clock clock) {
@@ -22,7 +19,7 @@ public record InvitationService(Store store, Clock clock) {
 
     /// The path of a new administrator invitation; empty once the group has an administrator.
     public Optional<String> first() {
-        return store.members().all().stream().anyMatch(each -> each.role() == Role.ADMINISTRATOR)
+        return new MemberStore(store).all().stream().anyMatch(each -> each.role() == Role.ADMINISTRATOR)
                 ? Optional.empty()
                 : Optional.of(send(Optional.empty(), Role.ADMINISTRATOR, FIRST));
     }
@@ -35,26 +32,27 @@ public record InvitationService(Store store, Clock clock) {
     /// @param sender empty for the command line
     /// @return the path of the invitation
     String send(Optional<Member> sender, Role role, String note) {
-        return PATH + store.authTokens().invite(sender.map(Member::person), role, note, clock.instant());
+        return PATH + new AuthTokenStore(store).invite(sender.map(Member::person), role, note, clock.instant());
     }
 
     /// @return the path of the invitation
     String send(Member sender, Classroom classroom, String note) {
-        return PATH + store.authTokens().invite(sender.person(), classroom, note, clock.instant());
+        return PATH + new AuthTokenStore(store).invite(sender.person(), classroom, note, clock.instant());
     }
 
     /// The pending invitations to a class, whoever sent them.
     List<AuthToken> to(Classroom classroom) {
-        return store.authTokens().invitations(clock.instant()).stream()
-                .filter(invitation -> invitation.classroom().equals(Optional.of(classroom.n())))
-                .toList();
+        return new AuthTokenStore(store)
+                .invitations(clock.instant()).stream()
+                        .filter(invitation -> invitation.classroom().equals(Optional.of(classroom.n())))
+                        .toList();
     }
 
     /// The pending invitations that a member may see and revoke: a teacher's own, or all for an administrator.
     List<AuthToken> managedBy(Member member) {
         return member.role() == Role.ADMINISTRATOR
-                ? store.authTokens().invitations(clock.instant())
-                : store.authTokens().of(member.person(), AuthToken.Kind.INVITATION, clock.instant());
+                ? new AuthTokenStore(store).invitations(clock.instant())
+                : new AuthTokenStore(store).of(member.person(), AuthToken.Kind.INVITATION, clock.instant());
     }
 
     /// Why a name can't be used yet; empty unless somebody else was invited under it.
@@ -65,14 +63,15 @@ public record InvitationService(Store store, Clock clock) {
         Predicate<AuthToken> named = invitation ->
                 DisplayNames.key(Invitee.of(invitation.note()).name()).equals(key);
         boolean reserved = own.filter(named).isEmpty()
-                && store.authTokens().invitations(clock.instant()).stream().anyMatch(named);
+                && new AuthTokenStore(store)
+                        .invitations(clock.instant()).stream().anyMatch(named);
         return reserved
                 ? Optional.of("Somebody was invited under this name. If that's you, use that invitation's link.")
                 : Optional.empty();
     }
 
     Optional<AuthToken> find(String secret) {
-        return store.authTokens().find(AuthToken.Kind.INVITATION, secret, clock.instant());
+        return new AuthTokenStore(store).find(AuthToken.Kind.INVITATION, secret, clock.instant());
     }
 
     /// @throws RefusalException if it's malformed, used, revoked or expired
@@ -87,14 +86,16 @@ public record InvitationService(Store store, Clock clock) {
     /// Consumes the invitation. Call this inside a transaction that also stores the member's credentials.
     Member accept(String secret, String name) {
         AuthToken invitation = open(secret);
-        store.authTokens().withdraw(invitation);
+        new AuthTokenStore(store).withdraw(invitation);
         if (invitation.role() == Role.ADMINISTRATOR) {
             // Revoke the other bootstrap invitations: every start logged one, and logs are kept for a long time.
-            store.authTokens().invitations(clock.instant()).stream()
-                    .filter(other -> other.person().isEmpty() && other.note().equals(FIRST))
-                    .forEach(store.authTokens()::withdraw);
+            new AuthTokenStore(store)
+                    .invitations(clock.instant()).stream()
+                            .filter(other ->
+                                    other.person().isEmpty() && other.note().equals(FIRST))
+                            .forEach(new AuthTokenStore(store)::withdraw);
         }
-        Member member = store.members().add(name, invitation.role(), clock.instant());
+        Member member = new MemberStore(store).add(name, invitation.role(), clock.instant());
         invitation.classroom().ifPresent(n -> new ClassroomStore(store).enroll(n, member.person()));
         return member;
     }
@@ -106,7 +107,7 @@ public record InvitationService(Store store, Clock clock) {
                 () -> find(secret)
                         .filter(invitation -> enrolls(invitation, member))
                         .ifPresent(invitation -> {
-                            store.authTokens().withdraw(invitation);
+                            new AuthTokenStore(store).withdraw(invitation);
                             new ClassroomStore(store)
                                     .enroll(invitation.classroom().orElseThrow(), member.person());
                         }));

@@ -5,12 +5,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import onsite.app.platform.refusal.Refusals;
-import onsite.app.platform.store.AuthToken;
 import onsite.app.platform.store.GroupScope;
-import onsite.app.platform.store.Member;
-import onsite.app.platform.store.Role;
 import onsite.app.platform.store.Store;
 import onsite.app.platform.web.Form;
+import onsite.app.platform.web.Member;
+import onsite.app.platform.web.Role;
 
 /// Changes names and roles, and removes members, ensuring that at least one administrator remains.
 record MemberAdministration(Store store) {
@@ -21,23 +20,24 @@ record MemberAdministration(Store store) {
             return;
         }
         store.inTransaction(GroupScope.ACCOUNTS, () -> {
-            List<Member> others = store.members().all().stream()
-                    .filter(other -> !other.person().equals(member.person()))
-                    .toList();
+            List<Member> others = new MemberStore(store)
+                    .all().stream()
+                            .filter(other -> !other.person().equals(member.person()))
+                            .toList();
             DisplayNames.objection(name, others)
                     .or(() -> invitations.objection(name, Optional.empty()))
                     .ifPresentOrElse(
                             why -> form.complain("name", why),
-                            () -> store.members().setName(member.person(), name));
+                            () -> new MemberStore(store).setName(member.person(), name));
         });
     }
 
     void setRole(Member member, Role role) {
         store.inTransaction(GroupScope.ACCOUNTS, () -> {
-            store.members().setRole(member.person(), role);
+            new MemberStore(store).setRole(member.person(), role);
             if (!role.includes(member.role())) {
                 // Otherwise they could regain their old role through one of their invitations.
-                store.authTokens().withdrawAll(member.person(), AuthToken.Kind.INVITATION);
+                new AuthTokenStore(store).withdrawAll(member.person(), AuthToken.Kind.INVITATION);
                 withdrawResetLinks(member);
             }
             requireAdministrator(member);
@@ -53,7 +53,7 @@ record MemberAdministration(Store store) {
                     "Nothing was deleted", "To delete this account, type its name: " + member.name() + ".");
         }
         store.inTransaction(GroupScope.EVERYTHING, () -> {
-            store.members().remove(member.person());
+            new MemberStore(store).remove(member.person());
             withdrawResetLinks(member);
             requireAdministrator(member);
         });
@@ -63,13 +63,13 @@ record MemberAdministration(Store store) {
     /// them, so this revokes all of them.
     private void withdrawResetLinks(Member former) {
         if (former.role() == Role.ADMINISTRATOR) {
-            store.authTokens().withdrawAll(AuthToken.Kind.RESET);
+            new AuthTokenStore(store).withdrawAll(AuthToken.Kind.RESET);
         }
     }
 
     private void requireAdministrator(Member changed) {
         if (changed.role() == Role.ADMINISTRATOR
-                && store.members().all().stream().noneMatch(member -> member.role() == Role.ADMINISTRATOR)) {
+                && new MemberStore(store).all().stream().noneMatch(member -> member.role() == Role.ADMINISTRATOR)) {
             throw Refusals.conflict("The last administrator", "Make somebody else an administrator first.");
         }
     }

@@ -10,12 +10,12 @@ import java.util.function.UnaryOperator;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.store.GroupScope;
-import onsite.app.platform.store.Member;
-import onsite.app.platform.store.Role;
 import onsite.app.platform.web.Form;
 import onsite.app.platform.web.FormParams;
+import onsite.app.platform.web.Member;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.app.platform.web.RequestIdentity;
+import onsite.app.platform.web.Role;
 import onsite.app.platform.web.RouteAccess;
 import onsite.app.platform.web.Routes;
 
@@ -57,7 +57,7 @@ public final class MemberPages implements Routes {
     private void list(Context context, Form form, List<String> links) {
         var view = new Everybody(
                 form,
-                app.store().members().all(),
+                new MemberStore(app.store()).all(),
                 AuthTokenListItem.of(
                         invitations.managedBy(RequestIdentity.of(context).signedIn()), app),
                 links);
@@ -103,7 +103,7 @@ public final class MemberPages implements Routes {
 
     private void withdraw(Context context) {
         Member member = RequestIdentity.of(context).signedIn();
-        app.store().authTokens().withdraw(AuthTokenListItem.named(context, invitations.managedBy(member)));
+        new AuthTokenStore(app.store()).withdraw(AuthTokenListItem.named(context, invitations.managedBy(member)));
         context.redirect(PATH, HttpStatus.SEE_OTHER);
     }
 
@@ -113,8 +113,7 @@ public final class MemberPages implements Routes {
     }
 
     private Member member(Context context) {
-        return app.store()
-                .members()
+        return new MemberStore(app.store())
                 .withId(context.pathParam("id"))
                 .orElseThrow(() -> Refusals.notFound("No such member", "No member has this ID."));
     }

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import onsite.app.platform.store.Member;
+import onsite.app.platform.web.Member;
 
 /// Finds the accounts of people on a roster: by email, or by name unless both sides have an email.
 final class RosterMatcher {

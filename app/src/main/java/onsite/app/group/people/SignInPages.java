@@ -8,13 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.refusal.Refusals;
-import onsite.app.platform.store.AuthToken;
-import onsite.app.platform.store.AuthTokenStore;
-import onsite.app.platform.store.Classroom;
-import onsite.app.platform.store.ClassroomStore;
-import onsite.app.platform.store.Member;
 import onsite.app.platform.web.Form;
 import onsite.app.platform.web.FormParams;
+import onsite.app.platform.web.Member;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.app.platform.web.RequestIdentity;
 import onsite.app.platform.web.RouteAccess;
@@ -129,7 +125,7 @@ public final class SignInPages implements Routes {
                 invitation.classroom().flatMap(n -> new ClassroomStore(app.store()).find(String.valueOf(n)));
         String invited = invitation
                         .person()
-                        .flatMap(app.store().members()::find)
+                        .flatMap(new MemberStore(app.store())::find)
                         .map(sender -> sender.name() + " invited you")
                         .orElse("You're invited")
                 + switch (invitation.role()) {

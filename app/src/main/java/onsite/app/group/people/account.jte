@@ -1,4 +1,4 @@
-@import onsite.app.platform.store.Role
+@import onsite.app.platform.web.Role
 @param onsite.app.platform.web.PageLayout chrome
 @param onsite.app.group.people.AccountPages.View view
 !{var member = view.member();}

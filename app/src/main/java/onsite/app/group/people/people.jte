@@ -1,4 +1,4 @@
-@import onsite.app.platform.store.Role
+@import onsite.app.platform.web.Role
 @param onsite.app.platform.web.PageLayout chrome
 @param onsite.app.group.people.MemberPages.Everybody view
 !{boolean manages = chrome.visitor().is(Role.ADMINISTRATOR);}

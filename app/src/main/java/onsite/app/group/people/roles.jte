@@ -1,4 +1,4 @@
-@import onsite.app.platform.store.Role
+@import onsite.app.platform.web.Role
 @param Role chosen
 <div class="field">
   <label for="role">Role</label>

@@ -5,20 +5,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import onsite.app.group.people.Classroom;
+import onsite.app.group.teaching.AssignmentProgressQueries.FailedTest;
+import onsite.app.group.teaching.AssignmentProgressQueries.Run;
 import onsite.app.group.teaching.AssignmentStatus.State;
 import onsite.app.group.teaching.MemberAssignmentsView.Action;
 import onsite.app.group.teaching.MemberAssignmentsView.Card;
 import onsite.app.group.teaching.MemberAssignmentsView.Row;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.registry.ExerciseRegistry;
-import onsite.app.platform.store.Assignment;
-import onsite.app.platform.store.AssignmentProgressQueries;
-import onsite.app.platform.store.AssignmentProgressQueries.FailedTest;
-import onsite.app.platform.store.AssignmentProgressQueries.Run;
-import onsite.app.platform.store.Classroom;
-import onsite.app.platform.store.Member;
+import onsite.app.platform.schedule.Assignment;
 import onsite.app.platform.store.PersonId;
 import onsite.app.platform.store.SubmissionId;
+import onsite.app.platform.web.Member;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.ExerciseInfo;
 
@@ -42,7 +41,7 @@ final class AssignmentCardBuilder {
         this.classrooms = assignments.stream().anyMatch(each -> each.classroom().isPresent())
                 ? course.classrooms().all()
                 : List.of();
-        this.work = course.assignments().own(person);
+        this.work = AssignmentProgressQueries.own(course.assignments(), person);
         this.standings = new AssignmentProgress(work, assignments, user.exercises());
         this.exercises = course.lessons().finder(user.exercises());
     }

@@ -6,20 +6,21 @@ import io.javalin.http.HttpStatus;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import onsite.app.group.people.MemberStore;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.refusal.RefusalException;
 import onsite.app.platform.refusal.Refusals;
-import onsite.app.platform.store.Assignment;
+import onsite.app.platform.schedule.Assignment;
+import onsite.app.platform.schedule.StoredInterviewTarget;
 import onsite.app.platform.store.JournalEntries;
-import onsite.app.platform.store.Member;
 import onsite.app.platform.store.PersonId;
-import onsite.app.platform.store.Role;
-import onsite.app.platform.store.StoredInterviewTarget;
 import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.Html;
+import onsite.app.platform.web.Member;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.app.platform.web.RequestIdentity;
+import onsite.app.platform.web.Role;
 import onsite.app.platform.web.Routes;
 import onsite.career.application.DateLabels;
 import onsite.coach.memory.StudyDay;
@@ -75,10 +76,11 @@ public final class AssignmentPages implements Routes {
                 current.stream().map(homework::card).toList(),
                 course.assignments().consent(user.person()),
                 course.assignments().sharesCompletion(user.person()),
-                CourseAssignmentLoader.names(app.store().members().all().stream()
-                        .filter(member -> member.role().includes(Role.TEACHER))
-                        .map(Member::name)
-                        .toList()));
+                CourseAssignmentLoader.names(new MemberStore(app.store())
+                        .all().stream()
+                                .filter(member -> member.role().includes(Role.TEACHER))
+                                .map(Member::name)
+                                .toList()));
     }
 
     private static boolean shares(Context context) {
@@ -114,7 +116,7 @@ public final class AssignmentPages implements Routes {
             throw gone();
         }
         JournalEntries<StoredInterviewTarget> targets =
-                app.user(context).journal().targets();
+                app.user(context).journal().entries(StoredInterviewTarget.KIND);
         Optional<StoredInterviewTarget> before = app.user(context).target();
         Optional<StoredInterviewTarget> running =
                 before.filter(own -> !own.date().isBefore(course.today()));

@@ -11,20 +11,19 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import onsite.app.group.teaching.AssignmentProgressQueries.Run;
+import onsite.app.group.teaching.AssignmentProgressQueries.Work;
 import onsite.app.platform.lessons.Lesson;
 import onsite.app.platform.practice.LessonProgress;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.registry.ExerciseStage;
 import onsite.app.platform.registry.ExercisesOfType;
 import onsite.app.platform.rounds.InterviewLoopState;
-import onsite.app.platform.store.Assignment;
-import onsite.app.platform.store.AssignmentProgressQueries;
-import onsite.app.platform.store.AssignmentProgressQueries.Run;
-import onsite.app.platform.store.AssignmentProgressQueries.Work;
-import onsite.app.platform.store.MockEventLog;
+import onsite.app.platform.rounds.MockEventLog;
+import onsite.app.platform.schedule.Assignment;
+import onsite.app.platform.schedule.StoredInterviewTarget;
 import onsite.app.platform.store.PersonId;
 import onsite.app.platform.store.SessionId;
-import onsite.app.platform.store.StoredInterviewTarget;
 import onsite.exercise.ExerciseId;
 
 /// The members' statuses on a set of assignments. Loads everything in the constructor, in at most six queries.

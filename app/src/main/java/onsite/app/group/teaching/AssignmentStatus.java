@@ -3,7 +3,7 @@ package onsite.app.group.teaching;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import onsite.app.platform.store.AssignmentProgressQueries.Run;
+import onsite.app.group.teaching.AssignmentProgressQueries.Run;
 import onsite.exercise.Verdict;
 
 /// One member's status on an assigned exercise or mock loop.

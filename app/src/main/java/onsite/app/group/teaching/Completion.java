@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import onsite.app.group.teaching.AssignmentStatus.State;
-import onsite.app.platform.store.Assignment;
-import onsite.app.platform.store.Member;
+import onsite.app.platform.schedule.Assignment;
+import onsite.app.platform.web.Member;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.ExerciseInfo;
 

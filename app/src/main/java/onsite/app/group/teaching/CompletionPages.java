@@ -8,11 +8,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import onsite.app.group.people.Classroom;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.registry.ExerciseRegistry;
-import onsite.app.platform.store.Assignment;
-import onsite.app.platform.store.AssignmentProgressQueries;
-import onsite.app.platform.store.Classroom;
+import onsite.app.platform.schedule.Assignment;
 import onsite.app.platform.store.PersonId;
 import onsite.app.platform.text.Csv;
 import onsite.app.platform.web.PageLayout.Section;
@@ -63,7 +62,7 @@ public final class CompletionPages implements Routes {
         Assignment assignment = CourseAssignmentLoader.find(course.current(), context.pathParam("n"))
                 .orElseThrow(TeacherPages::missing);
         ExerciseRegistry exercises = app.user(context).exercises();
-        AssignmentProgressQueries work = course.assignments().sharedCompletion();
+        AssignmentProgressQueries work = AssignmentProgressQueries.sharedCompletion(course.assignments());
         // A member who changes their consent meanwhile is left out, rather than shown with half of their work.
         Set<PersonId> agreed = new HashSet<>(work.people());
         var progress = new AssignmentProgress(work, List.of(assignment), exercises);

@@ -8,16 +8,17 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import onsite.app.group.people.ClassroomStore;
+import onsite.app.group.people.MemberStore;
+import onsite.app.group.teaching.AssignmentProgressQueries.FailedTest;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.lessons.Lesson;
 import onsite.app.platform.lessons.LessonCatalog;
 import onsite.app.platform.problemlists.CuratedProblemList;
-import onsite.app.platform.store.Assignment;
-import onsite.app.platform.store.AssignmentProgressQueries.FailedTest;
-import onsite.app.platform.store.AssignmentStore;
-import onsite.app.platform.store.ClassroomStore;
+import onsite.app.platform.schedule.Assignment;
+import onsite.app.platform.schedule.AssignmentStore;
 import onsite.app.platform.store.PersonId;
-import onsite.app.platform.store.Role;
+import onsite.app.platform.web.Role;
 import onsite.career.application.DateLabels;
 import onsite.catalog.InputNotation;
 import onsite.exercise.ExerciseId;
@@ -76,9 +77,10 @@ final class CourseAssignmentLoader {
     /// The students and classes as they are now.
     Enrollment enrollment() {
         return new Enrollment(
-                app.store().members().all().stream()
-                        .filter(member -> member.role() == Role.MEMBER)
-                        .toList(),
+                new MemberStore(app.store())
+                        .all().stream()
+                                .filter(member -> member.role() == Role.MEMBER)
+                                .toList(),
                 classrooms().all());
     }
 

@@ -4,15 +4,17 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import onsite.app.group.people.MemberStore;
 import onsite.app.group.teaching.AssignmentStatus.State;
 import onsite.app.platform.registry.AssignedExercise;
 import onsite.app.platform.registry.ExerciseRegistry;
-import onsite.app.platform.store.Assignment;
-import onsite.app.platform.store.AssignmentStore;
-import onsite.app.platform.store.Member;
+import onsite.app.platform.schedule.Assignment;
+import onsite.app.platform.schedule.AssignmentStore;
+import onsite.app.platform.schedule.StoredInterviewTarget;
 import onsite.app.platform.store.PersonId;
-import onsite.app.platform.store.Role;
 import onsite.app.platform.store.Store;
+import onsite.app.platform.web.Member;
+import onsite.app.platform.web.Role;
 import onsite.career.application.DateLabels;
 import onsite.exercise.ExerciseId;
 
@@ -29,13 +31,14 @@ public record DueAssignments(Store store, LocalDate today) {
                 assignments.dueSince(today.minusDays(CourseAssignmentLoader.DAYS_AFTER_DUE), person).stream()
                         .filter(each -> each.task() instanceof Assignment.ExerciseList)
                         .toList();
-        if (lists.isEmpty() || !store.members().find(person).map(Member::role).equals(Optional.of(Role.MEMBER))) {
+        if (lists.isEmpty()
+                || !new MemberStore(store).find(person).map(Member::role).equals(Optional.of(Role.MEMBER))) {
             return List.of();
         }
         LocalDate last = hasPlan(person) ? today.plusDays(DAYS_BEFORE_PLAN) : LocalDate.MAX;
         List<Assignment> due =
                 lists.stream().filter(each -> !each.due().isAfter(last)).toList();
-        var standings = new AssignmentProgress(assignments.own(person), due, exercises);
+        var standings = new AssignmentProgress(AssignmentProgressQueries.own(assignments, person), due, exercises);
         List<AssignedExercise> open = new ArrayList<>();
         for (Assignment assignment : due) {
             String note = assignment.title()
@@ -52,7 +55,7 @@ public record DueAssignments(Store store, LocalDate today) {
 
     private boolean hasPlan(PersonId person) {
         return store.journal(person)
-                .targets()
+                .entries(StoredInterviewTarget.KIND)
                 .only()
                 .filter(target -> !target.date().isBefore(today))
                 .isPresent();

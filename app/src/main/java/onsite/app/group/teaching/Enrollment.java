@@ -2,9 +2,9 @@ package onsite.app.group.teaching;
 
 import java.util.List;
 import java.util.Optional;
-import onsite.app.platform.store.Assignment;
-import onsite.app.platform.store.Classroom;
-import onsite.app.platform.store.Member;
+import onsite.app.group.people.Classroom;
+import onsite.app.platform.schedule.Assignment;
+import onsite.app.platform.web.Member;
 
 /// Who gets which assignment.
 ///

@@ -3,8 +3,8 @@ package onsite.app.group.teaching;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import onsite.app.platform.store.AssignmentProgressQueries.FailedTest;
-import onsite.app.platform.store.Classroom;
+import onsite.app.group.people.Classroom;
+import onsite.app.group.teaching.AssignmentProgressQueries.FailedTest;
 import onsite.exercise.text.HumanFormat;
 
 /// The view model of the teacher's page. Every number but `members` and `assigned` counts only members who

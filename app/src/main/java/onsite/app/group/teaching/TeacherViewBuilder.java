@@ -10,19 +10,18 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import onsite.app.group.people.Classroom;
+import onsite.app.group.teaching.AssignmentProgressQueries.FailedTest;
+import onsite.app.group.teaching.AssignmentProgressQueries.Run;
 import onsite.app.group.teaching.AssignmentStatus.State;
 import onsite.app.group.teaching.TeacherView.Block;
 import onsite.app.group.teaching.TeacherView.Counts;
 import onsite.app.group.teaching.TeacherView.Row;
 import onsite.app.platform.registry.ExerciseRegistry;
-import onsite.app.platform.store.Assignment;
-import onsite.app.platform.store.AssignmentProgressQueries;
-import onsite.app.platform.store.AssignmentProgressQueries.FailedTest;
-import onsite.app.platform.store.AssignmentProgressQueries.Run;
-import onsite.app.platform.store.Classroom;
-import onsite.app.platform.store.Member;
+import onsite.app.platform.schedule.Assignment;
 import onsite.app.platform.store.PersonId;
 import onsite.app.platform.store.SubmissionId;
+import onsite.app.platform.web.Member;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.ExerciseInfo;
 import onsite.exercise.text.HumanFormat;
@@ -45,7 +44,7 @@ final class TeacherViewBuilder {
     /// @param chosen the class whose assignments to show; empty for all assignments
     TeacherViewBuilder(CourseAssignmentLoader course, Optional<Classroom> chosen, ExerciseRegistry exercises) {
         this.course = course;
-        this.work = course.assignments().shared();
+        this.work = AssignmentProgressQueries.shared(course.assignments());
         this.assignments = course.current().stream()
                 .filter(each -> chosen.isEmpty() || each.classroom().equals(chosen.map(Classroom::n)))
                 .toList();
@@ -56,8 +55,8 @@ final class TeacherViewBuilder {
         this.agreed = new HashSet<>(work.people());
         this.standings = new AssignmentProgress(work, assignments, exercises);
         agreed.retainAll(new HashSet<>(work.people()));
-        this.showCompletion =
-                new HashSet<>(course.assignments().sharedCompletion().people());
+        this.showCompletion = new HashSet<>(
+                AssignmentProgressQueries.sharedCompletion(course.assignments()).people());
     }
 
     private List<Member> sharing(List<Member> students) {

@@ -6,7 +6,7 @@
 ///
 /// [AssignmentStatus] defines "done" and "stuck", and [AssignmentProgress] computes them for everybody. Members' and
 /// teachers' pages use the same two classes. They read only through
-/// [onsite.app.platform.store.AssignmentProgressQueries], whose queries exclude members who haven't consented.
+/// [onsite.app.group.teaching.AssignmentProgressQueries], whose queries exclude members who haven't consented.
 ///
 /// Rejects members who open a teacher's page, and never replaces a member's own plan without confirmation. Only a
 /// group's server has these pages.

@@ -16,8 +16,8 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
-import onsite.app.platform.store.JudgeJobQueue;
 import onsite.app.platform.store.SubmissionId;
+import onsite.app.platform.submissions.JudgeJobQueue;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -15,17 +15,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import onsite.app.platform.store.DatabaseDownException;
-import onsite.app.platform.store.DatabasePubSub;
-import onsite.app.platform.store.JudgeJobQueue;
-import onsite.app.platform.store.ServerHeartbeatRegistry;
-import onsite.app.platform.store.ServerHeartbeatRegistry.Machine;
 import onsite.app.platform.store.Store;
 import onsite.app.platform.store.StoreBusyException;
 import onsite.app.platform.store.StoreUnusableException;
 import onsite.app.platform.store.SubmissionId;
+import onsite.app.platform.store.database.DatabasePubSub;
 import onsite.app.platform.submissions.Graders;
+import onsite.app.platform.submissions.JudgeJobQueue;
 import onsite.app.platform.submissions.JudgingNotifications;
 import onsite.app.platform.submissions.ProcessPauseDetector;
+import onsite.app.platform.submissions.ServerHeartbeatRegistry;
+import onsite.app.platform.submissions.ServerHeartbeatRegistry.Machine;
 import onsite.app.platform.submissions.SharedProgramRunner;
 import onsite.app.platform.submissions.SubmissionEvent;
 import onsite.app.platform.terminal.BadInputException;
@@ -94,8 +94,8 @@ public final class JudgeWorker implements AutoCloseable {
         this.clock = clock;
         this.stalls = new ProcessPauseDetector(clock);
         this.health = new WorkerHealth(HumanFormat.capitalize(name), languages, machine);
-        timed = new JobPoller(this, store.jobs(), () -> condition(true), cores);
-        untimed = new JobPoller(this, store.jobs(), () -> condition(false), UNTIMED * cores);
+        timed = new JobPoller(this, new JudgeJobQueue(store), () -> condition(true), cores);
+        untimed = new JobPoller(this, new JudgeJobQueue(store), () -> condition(false), UNTIMED * cores);
     }
 
     /// Waits until the program runner is open. The worker takes no jobs before [#start].
@@ -202,7 +202,10 @@ public final class JudgeWorker implements AutoCloseable {
 
     private String owner(SubmissionId id) {
         try {
-            return store.jobs().person(id).map(person -> "" + person.n()).orElse("");
+            return new JudgeJobQueue(store)
+                    .person(id)
+                    .map(person -> "" + person.n())
+                    .orElse("");
         } catch (DatabaseDownException | StoreBusyException _) {
             return ""; // it only decides what's reused
         }
@@ -250,13 +253,14 @@ public final class JudgeWorker implements AutoCloseable {
         double busy = Math.max(timed.busy(), untimed.busy());
         var self = new Machine(
                 name, edition.text(), current ? workingLanguages() : Set.of(), cores, busy, health.faults());
-        Instant there = store.machines().heartbeat(self);
+        Instant there = new ServerHeartbeatRegistry(store).heartbeat(self);
         skew = Duration.between(Instant.now(), there);
         beatsInARow = Math.min(beatsInARow + 1, 100);
-        var servers = store.machines().living().stream()
-                .filter(each -> each.cores() == 0)
-                .map(Machine::edition)
-                .collect(Collectors.toSet());
+        var servers = new ServerHeartbeatRegistry(store)
+                .living().stream()
+                        .filter(each -> each.cores() == 0)
+                        .map(Machine::edition)
+                        .collect(Collectors.toSet());
         boolean alone = !servers.isEmpty() && !servers.contains(edition.text());
         if (alone && !mismatched) {
             log.warn(
@@ -320,7 +324,7 @@ public final class JudgeWorker implements AutoCloseable {
         untimed.stop();
         signaling.shutdownNow();
         ticking.shutdownNow();
-        attempt(() -> store.machines().leave(name));
+        attempt(() -> new ServerHeartbeatRegistry(store).leave(name));
         attempt(this::wakeAll);
     }
 }

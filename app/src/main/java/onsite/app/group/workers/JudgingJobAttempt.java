@@ -13,6 +13,7 @@ import onsite.app.platform.store.StoreBusyException;
 import onsite.app.platform.store.StoredSubmission;
 import onsite.app.platform.store.SubmissionId;
 import onsite.app.platform.submissions.Graders;
+import onsite.app.platform.submissions.JudgeJobQueue;
 import onsite.app.platform.submissions.PauseRetryingGrader;
 import onsite.app.platform.submissions.SubmissionEvent;
 import onsite.app.platform.submissions.VerdictOnlyGrader;
@@ -58,7 +59,7 @@ record JudgingJobAttempt(
                 return false;
             }
             return persist(() -> {
-                store.jobs().finish(id, judgement, clock.instant());
+                new JudgeJobQueue(store).finish(id, judgement, clock.instant());
                 return true;
             });
         } catch (InterruptedException e) {
@@ -100,7 +101,7 @@ record JudgingJobAttempt(
         ExerciseId exercise = submission.exercise();
         Optional<Grader> grader = graders.builtIn().apply(exercise);
         Optional<PastedPackage> carried =
-                exercise.isPasted() ? persist(() -> store.jobs().pasted(id)) : Optional.empty();
+                exercise.isPasted() ? persist(() -> new JudgeJobQueue(store).pasted(id)) : Optional.empty();
         if (carried.isPresent()) {
             PackageReadResult read = carried.get().read(exercise.slug());
             if (read.problem().isEmpty()) {
@@ -182,7 +183,7 @@ record JudgingJobAttempt(
         try {
             if (isTrusted(verdict)) {
                 persist(() -> {
-                    store.jobs().announce(id, verdict, clock.instant());
+                    new JudgeJobQueue(store).announce(id, verdict, clock.instant());
                     return true;
                 });
             }

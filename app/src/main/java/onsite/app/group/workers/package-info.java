@@ -1,6 +1,7 @@
 /// Judges a group's submissions: in `onsite worker`, and inside a group's server.
 ///
-/// In: jobs from PostgreSQL ([onsite.app.platform.store.JudgeJobQueue]), through db-scheduler. Out: progress signals,
+/// In: jobs from PostgreSQL ([onsite.app.platform.submissions.JudgeJobQueue]), through db-scheduler. Out: progress
+/// signals,
 /// and judgements in the database. A worker reads code, but never learns whose it is.
 ///
 /// Start with [JudgeWorker]. It has one [JobPoller] for timed programs and one for the others, and runs each job as a

@@ -18,9 +18,9 @@ import onsite.app.platform.modelclient.LanguageModelClient.Unavailable;
 import onsite.app.platform.modelclient.ModelAccess;
 import onsite.app.platform.modelclient.ModelJob;
 import onsite.app.platform.refusal.Refusals;
+import onsite.app.platform.rounds.RoundEntries;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.store.Journal;
-import onsite.app.platform.store.JournalEntryKind;
 import onsite.app.platform.web.Html;
 import onsite.coach.loop.InterviewSkillArea;
 import onsite.rubrics.Reader;
@@ -55,7 +55,7 @@ public record AdviceService(ServerReader reader, List<RoomAnswerSource> rooms) {
         if (!round.ended()
                 || mock.user()
                         .journal()
-                        .entries(JournalEntryKind.ADVICE)
+                        .entries(RoundEntries.ADVICE)
                         .find(round.id().text())
                         .isEmpty()) {
             throw Refusals.conflict(
@@ -147,7 +147,7 @@ public record AdviceService(ServerReader reader, List<RoomAnswerSource> rooms) {
         advice.mock()
                 .user()
                 .journal()
-                .entries(JournalEntryKind.ADVICE)
+                .entries(RoundEntries.ADVICE)
                 .put(round.id().text(), given, advice.mock().app().now());
     }
 
@@ -212,7 +212,7 @@ public record AdviceService(ServerReader reader, List<RoomAnswerSource> rooms) {
     static void store(MockUserContext mock, RoundState round, Coaching coaching) {
         mock.user()
                 .journal()
-                .entries(JournalEntryKind.COACHING)
+                .entries(AdviceEntries.COACHING)
                 .put(round.id().text(), coaching, mock.app().now());
     }
 }

@@ -11,6 +11,7 @@ import onsite.app.interview.mock.CandidateWork.Judged;
 import onsite.app.interview.mock.MockUserContext;
 import onsite.app.platform.answers.RoomAnswerSource;
 import onsite.app.platform.rounds.ExerciseRecord;
+import onsite.app.platform.rounds.RoundEntries;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.rounds.ScoreWeaknesses;
@@ -90,7 +91,7 @@ record ExerciseRecorder(RoundAdvice advice, RoundExerciseState item) {
 
     private List<Weakness> onOwnPage() {
         String session = item.room().substring(item.room().lastIndexOf('/') + 1);
-        return advice.mock().user().journal().sessionScores().all(session).stream()
+        return advice.mock().user().journal().results(RoundEntries.SESSION_SCORE).all(session).stream()
                 .findFirst()
                 .map(score -> ScoreWeaknesses.of(score, item.plan().type()))
                 .orElse(List.of());

@@ -16,15 +16,15 @@ import onsite.app.interview.conversation.ConversationLine;
 import onsite.app.interview.conversation.InterviewConversation;
 import onsite.app.interview.mock.CandidateWork;
 import onsite.app.interview.mock.CandidateWork.Judged;
+import onsite.app.interview.mock.CodeSnapshots;
 import onsite.app.interview.mock.MockUserContext;
 import onsite.app.platform.roundformats.FailingInputQuestion;
 import onsite.app.platform.rounds.MockEvent;
 import onsite.app.platform.rounds.MockEventCodec;
+import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.rounds.RoundTimeline;
-import onsite.app.platform.store.CodeSnapshots;
-import onsite.app.platform.store.MockEventLog;
 import onsite.app.platform.store.StoredSubmission;
 import onsite.catalog.InputNotation;
 import onsite.exercise.Judgement;
@@ -56,7 +56,7 @@ public final class ExerciseTimeline {
         this.round = round;
         this.item = item;
         work = new CandidateWork(mock, round, item);
-        events = mock.user().journal().sessions().of(round.id());
+        events = new MockEventLog(mock.user().journal()).of(round.id());
         judged = work.judged();
     }
 
@@ -101,9 +101,7 @@ public final class ExerciseTimeline {
     /// Oldest first, each different from the one before.
     public List<Version> versions() {
         List<Version> all = new ArrayList<>();
-        mock.user()
-                .journal()
-                .codeSnapshots()
+        new CodeSnapshots(mock.user().journal())
                 .all(round.conversation(item.index()))
                 .forEach((turn, code) -> submission(code).ifPresent(it -> all.add(new Version(moment(turn), it))));
         judged.forEach(each -> all.add(new Version(moment(each), each.submission())));

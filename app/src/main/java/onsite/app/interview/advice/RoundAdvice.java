@@ -17,8 +17,8 @@ import onsite.app.platform.answers.StoryAnswers;
 import onsite.app.platform.rounds.ExerciseRecord;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundState;
+import onsite.app.platform.rounds.TranscriptStore;
 import onsite.app.platform.store.JournalEntry;
-import onsite.app.platform.store.JournalEntryKind;
 import onsite.coach.mock.RoundResult;
 import onsite.coach.mock.WordsVote;
 import onsite.rubrics.Answer;
@@ -97,7 +97,7 @@ public final class RoundAdvice {
     public Optional<Coaching> coaching() {
         return mock.user()
                 .journal()
-                .entries(JournalEntryKind.COACHING)
+                .entries(AdviceEntries.COACHING)
                 .find(round.id().text())
                 .map(JournalEntry::body);
     }
@@ -163,7 +163,7 @@ public final class RoundAdvice {
     public SelfReview selfReview(RoundExerciseState item) {
         return mock.user()
                 .journal()
-                .entries(JournalEntryKind.SELF_REVIEW)
+                .entries(AdviceEntries.SELF_REVIEW)
                 .find(round.conversation(item.index()))
                 .map(JournalEntry::body)
                 .orElse(SelfReview.NONE);
@@ -195,7 +195,7 @@ public final class RoundAdvice {
     }
 
     boolean wasRecorded() {
-        return !mock.user().journal().transcripts().of(round.id().text()).isEmpty();
+        return !new TranscriptStore(mock.user().journal()).of(round.id().text()).isEmpty();
     }
 
     private String context() {

@@ -3,7 +3,7 @@ package onsite.app.interview.compat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import java.util.List;
-import onsite.app.platform.store.MockEventLog;
+import onsite.app.platform.rounds.MockEventLog;
 
 /// The fields of a stored reply that only earlier versions wrote.
 ///

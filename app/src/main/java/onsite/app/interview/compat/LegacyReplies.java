@@ -2,10 +2,10 @@ package onsite.app.interview.compat;
 
 import java.util.List;
 import java.util.Optional;
+import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundExerciseState.Approach;
 import onsite.app.platform.rounds.RoundScorer;
-import onsite.app.platform.store.MockEventLog;
 import onsite.catalog.InputNotation;
 import onsite.coach.mock.BigO;
 import onsite.coach.mock.CodingEvidence.Attempt;

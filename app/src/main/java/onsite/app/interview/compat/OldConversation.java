@@ -7,11 +7,11 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import onsite.app.platform.compat.RuleVersion;
 import onsite.app.platform.modelclient.StoredRemark;
+import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundScorer;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.store.Journal;
-import onsite.app.platform.store.MockEventLog;
 import onsite.exercise.Problem;
 import onsite.interviewer.Brief;
 import onsite.interviewer.Line;
@@ -69,7 +69,7 @@ public record OldConversation(RoundState round, RoundExerciseState item) {
     }
 
     public SavedLines convert(Context context) {
-        List<MockEventLog.Event> events = context.journal().sessions().of(round.id());
+        List<MockEventLog.Event> events = new MockEventLog(context.journal()).of(round.id());
         List<SaidLine> lines =
                 new ArrayList<>(predatesConversations() ? context.basics().get() : List.of());
         if (context.problem().isEmpty() || context.brief().isEmpty()) {

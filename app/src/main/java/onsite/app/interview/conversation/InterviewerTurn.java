@@ -9,6 +9,7 @@ import java.util.OptionalInt;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import onsite.app.interview.mock.CandidateWork;
+import onsite.app.interview.mock.CodeSnapshots;
 import onsite.app.interview.mock.MockUserContext;
 import onsite.app.interview.mock.RoundExerciseRequest;
 import onsite.app.platform.modelclient.ModelTurns;
@@ -16,7 +17,6 @@ import onsite.app.platform.rounds.InterviewerReply;
 import onsite.app.platform.rounds.MockEvent;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundState;
-import onsite.app.platform.store.CodeSnapshots;
 import onsite.exercise.ExerciseId;
 import onsite.interviewer.Brief;
 import onsite.interviewer.CandidateMessage;
@@ -220,9 +220,7 @@ public final class InterviewerTurn {
     /// Stores the turn's event, and the code at that moment.
     private void add(MockEvent event) {
         int seq = mock.sessions().add(round, event);
-        mock.user()
-                .journal()
-                .codeSnapshots()
+        new CodeSnapshots(mock.user().journal())
                 .keep(round.conversation(item.index()), seq, code, mock.app().now());
     }
 

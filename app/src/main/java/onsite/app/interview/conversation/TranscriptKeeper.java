@@ -8,6 +8,7 @@ import java.util.Set;
 import onsite.app.interview.compat.OldConversation;
 import onsite.app.interview.mock.CandidateWork;
 import onsite.app.interview.mock.MockUserContext;
+import onsite.app.platform.rounds.RoundEntries;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.store.ResultStore;
@@ -48,7 +49,7 @@ public record TranscriptKeeper(MockUserContext mock, RoundState round, RoundExer
     }
 
     private ResultStore<SavedLines> store() {
-        return mock.user().journal().savedLines();
+        return mock.user().journal().results(RoundEntries.LINES);
     }
 
     private String key() {

@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 import onsite.app.interview.conversation.InterviewConversation;
 import onsite.app.interview.mock.MockUserContext;
+import onsite.app.platform.modelclient.TokenUsage;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.rounds.DebriefView;
 import onsite.app.platform.rounds.DebriefView.Link;
@@ -72,7 +73,7 @@ public record RoundDebrief(MockUserContext mock, RoundState round, RoundResult r
         }
         return withWords()
                 .withNote(mock.sessions().firstSight().of(round).note())
-                .withUsage(mock.user().journal().modelUsage(round.subject()));
+                .withUsage(TokenUsage.of(mock.user().journal(), round.subject()));
     }
 
     private DebriefView withWords() {

@@ -12,10 +12,10 @@ import onsite.app.platform.answers.RoomAnswerSource;
 import onsite.app.platform.answers.Subject;
 import onsite.app.platform.answers.SubjectSource;
 import onsite.app.platform.context.UserContext;
+import onsite.app.platform.rounds.RoundEntries;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.store.JournalEntry;
-import onsite.app.platform.store.JournalEntryKind;
 import onsite.app.platform.store.SessionId;
 import onsite.exercise.interview.Level;
 import onsite.rubrics.Answer;
@@ -61,7 +61,7 @@ public record RoundSubjects(MockContext mocks, List<RoomAnswerSource> rooms, Spe
     /// Older rounds never made their strong answers wait, so they keep their follow-up questions.
     private static Optional<Instant> advisedAt(UserContext user, RoundState round) {
         return user.journal()
-                .entries(JournalEntryKind.ADVICE)
+                .entries(RoundEntries.ADVICE)
                 .find(round.id().text())
                 .filter(_ -> round.plan().rules().withholdsAnswers())
                 .map(JournalEntry::addedAt);

@@ -8,7 +8,6 @@ import java.util.stream.Stream;
 import onsite.app.interview.mock.RoomPresenceRegistry.Side;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundState;
-import onsite.app.platform.store.RoundInviteLink;
 import onsite.app.platform.store.SessionId;
 import onsite.app.platform.store.StoredSubmission;
 import onsite.exercise.KebabCaseEnum;

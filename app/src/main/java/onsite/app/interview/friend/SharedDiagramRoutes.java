@@ -12,7 +12,6 @@ import java.util.function.Function;
 import onsite.app.platform.drawing.DesignCanvas;
 import onsite.app.platform.refusal.RefusalException;
 import onsite.app.platform.refusal.Refusals;
-import onsite.app.platform.store.TextChangeSet;
 import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.Templates;
 import onsite.app.platform.whiteboard.DiagramFormEdits;

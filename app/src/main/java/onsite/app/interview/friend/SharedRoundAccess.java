@@ -13,14 +13,12 @@ import onsite.app.platform.context.AppContext;
 import onsite.app.platform.refusal.RefusalException;
 import onsite.app.platform.refusal.RefusalReason;
 import onsite.app.platform.refusal.Refusals;
+import onsite.app.platform.rounds.MockEventLog;
+import onsite.app.platform.rounds.MockEventLog.Event;
+import onsite.app.platform.rounds.MockEventLog.Kind;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundState;
-import onsite.app.platform.store.CollaborativeText;
 import onsite.app.platform.store.Journal;
-import onsite.app.platform.store.MockEventLog.Event;
-import onsite.app.platform.store.MockEventLog.Kind;
-import onsite.app.platform.store.RoundInviteLink;
-import onsite.app.platform.store.RoundInviteLinkStore;
 import onsite.app.platform.store.SessionId;
 import onsite.app.platform.text.Json;
 
@@ -94,7 +92,7 @@ record SharedRoundAccess(MockContext mocks) {
 
     RoundWithFriend read(RoundInviteLink link, boolean host) {
         Journal journal = app().store().journal(link.candidate());
-        List<Event> events = journal.sessions().of(link.id());
+        List<Event> events = new MockEventLog(journal).of(link.id());
         RoundState round = RoundState.of(events.isEmpty() ? unbegun(link) : events)
                 .filter(each -> each.items().size() == 1)
                 .orElseThrow(SharedRoundAccess::unknown);

@@ -17,7 +17,6 @@ import onsite.app.interview.friend.RoundWithFriend.Phase;
 import onsite.app.interview.mock.MockContext;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.refusal.RefusalException;
-import onsite.app.platform.store.RoundInviteLink;
 import onsite.app.platform.store.SessionId;
 import onsite.app.platform.web.AssetPages;
 import onsite.app.platform.web.FormParams;

@@ -7,9 +7,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import onsite.app.interview.mock.MockUserContext;
 import onsite.app.platform.rounds.InterviewLoopState;
+import onsite.app.platform.rounds.KeptRound;
 import onsite.app.platform.rounds.RoundState;
-import onsite.app.platform.store.KeptDecision;
-import onsite.app.platform.store.KeptRound;
 import onsite.app.platform.store.ResultStore;
 import onsite.coach.mock.HiringDecision;
 import onsite.coach.mock.LoopDecision;
@@ -158,7 +157,7 @@ record FinishedLoop(MockUserContext mock, InterviewLoopState loop, List<RoundSta
     }
 
     private ResultStore<KeptDecision> store() {
-        return mock.user().journal().loopDecisions();
+        return mock.user().journal().results(KeptDecision.KIND);
     }
 
     private HiringDecision decide(List<RoundState> tries, List<RoundResult> results) {

@@ -5,13 +5,14 @@ import java.util.List;
 import java.util.Optional;
 import onsite.app.platform.rounds.MockEvent;
 import onsite.app.platform.rounds.MockEventCodec;
+import onsite.app.platform.rounds.MockEventLog;
+import onsite.app.platform.rounds.MockEventLog.Event;
+import onsite.app.platform.rounds.MockEventLog.Kind;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.store.Draft;
 import onsite.app.platform.store.DraftKey;
 import onsite.app.platform.store.Journal;
-import onsite.app.platform.store.MockEventLog.Event;
-import onsite.app.platform.store.MockEventLog.Kind;
 import onsite.app.platform.store.SessionId;
 import onsite.app.platform.web.PageDraft;
 
@@ -32,7 +33,7 @@ public record AnswerDrafts(Journal journal) {
 
     /// A round as if its drafts were stored.
     Optional<RoundState> replay(SessionId id) {
-        List<Event> events = new ArrayList<>(journal.sessions().of(id));
+        List<Event> events = new ArrayList<>(new MockEventLog(journal).of(id));
         Optional<RoundState> stored = RoundState.of(events);
         if (stored.isEmpty() || stored.get().ended()) {
             return stored;
@@ -47,10 +48,10 @@ public record AnswerDrafts(Journal journal) {
             return;
         }
         journal.inTransaction(() -> {
-            List<Event> events = journal.sessions().of(id);
+            List<Event> events = new MockEventLog(journal).of(id);
             RoundState.of(events).filter(round -> !round.ended()).ifPresent(round -> {
                 for (Event each : drafted(round, events, journal.drafts().under(places(id)))) {
-                    journal.sessions().append(id, each.kind(), each.body(), each.at());
+                    new MockEventLog(journal).append(id, each.kind(), each.body(), each.at());
                 }
             });
         });

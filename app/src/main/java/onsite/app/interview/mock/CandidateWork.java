@@ -12,10 +12,10 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import onsite.app.platform.context.Workspace;
+import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundScorer;
 import onsite.app.platform.rounds.RoundState;
-import onsite.app.platform.store.CodeSnapshots;
 import onsite.app.platform.store.Draft;
 import onsite.app.platform.store.DraftKey;
 import onsite.app.platform.store.StoredSubmission;
@@ -72,7 +72,7 @@ public record CandidateWork(MockUserContext mock, RoundState round, RoundExercis
             return List.of();
         }
         var seqs = new TreeMap<>(Map.of(Instant.MIN, 0));
-        for (var event : mock.user().journal().sessions().of(round.id())) {
+        for (var event : new MockEventLog(mock.user().journal()).of(round.id())) {
             if (item.clock().containsKey(event.seq())) {
                 seqs.put(event.at(), event.seq());
             }

@@ -14,6 +14,8 @@ import onsite.app.platform.rounds.InterviewLoopPlan;
 import onsite.app.platform.rounds.InterviewLoopState;
 import onsite.app.platform.rounds.MockEvent;
 import onsite.app.platform.rounds.MockEventCodec;
+import onsite.app.platform.rounds.MockEventLog;
+import onsite.app.platform.rounds.MockEventLog.Kind;
 import onsite.app.platform.rounds.MockRoundLinker;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundPlan;
@@ -23,8 +25,6 @@ import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.store.Draft;
 import onsite.app.platform.store.DraftKey;
 import onsite.app.platform.store.Journal;
-import onsite.app.platform.store.MockEventLog;
-import onsite.app.platform.store.MockEventLog.Kind;
 import onsite.app.platform.store.SessionId;
 import onsite.coach.mock.CodingEvidence.Attempt;
 import onsite.coach.mock.MockLoop;
@@ -53,7 +53,7 @@ public record MockSessionService(
     }
 
     private MockEventLog log() {
-        return journal.sessions();
+        return new MockEventLog(journal);
     }
 
     public Optional<RoundState> round(SessionId id) {

@@ -10,15 +10,15 @@ import onsite.app.platform.answers.QuestionFinder;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.context.Workspace;
+import onsite.app.platform.pasted.PastedDesign;
 import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.roundformats.Room;
 import onsite.app.platform.rounds.InterviewLoopState;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundState;
-import onsite.app.platform.store.JournalEntryKind;
-import onsite.app.platform.store.PastedDesign;
 import onsite.app.platform.store.SessionId;
+import onsite.app.platform.stories.StoryEntries;
 import onsite.catalog.snapshot.LoadedContent;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.ExerciseInfo;
@@ -40,7 +40,7 @@ public record MockUserContext(MockContext mocks, UserContext user, MockSessionSe
     }
 
     public StoryMatcher stories() {
-        return new StoryMatcher(this, user.journal().entries(JournalEntryKind.STORY));
+        return new StoryMatcher(this, user.journal().entries(StoryEntries.KIND));
     }
 
     public RoundState round(Context context) {
@@ -147,7 +147,7 @@ public record MockUserContext(MockContext mocks, UserContext user, MockSessionSe
     public String name(RoundExerciseState item) {
         if (ExerciseRegistry.isPasted(item.exercise()) && item.exercise().is(ExerciseRegistry.SYSTEM_DESIGN)) {
             return user.journal()
-                    .entries(JournalEntryKind.PASTED_DESIGN)
+                    .entries(PastedDesign.KIND)
                     .versionAt(item.exercise().slug().text(), began(item))
                     .map(PastedDesign::name)
                     .orElse("A question that you erased");

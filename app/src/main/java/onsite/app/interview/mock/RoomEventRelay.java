@@ -9,7 +9,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import onsite.app.interview.mock.RoomPresenceRegistry.Name;
 import onsite.app.interview.mock.RoomPresenceRegistry.Side;
-import onsite.app.platform.store.DatabasePubSub;
+import onsite.app.platform.store.database.DatabasePubSub;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -14,15 +14,15 @@ import java.util.stream.Stream;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.practice.PracticeSnapshot;
 import onsite.app.platform.refusal.Refusals;
+import onsite.app.platform.registry.ExerciseNote;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.roundformats.ExerciseDraw;
 import onsite.app.platform.roundformats.RoundFormat;
 import onsite.app.platform.rounds.RoundPlan;
 import onsite.app.platform.rounds.RoundState;
+import onsite.app.platform.schedule.StoredInterviewTarget;
 import onsite.app.platform.schedule.UpcomingInterview;
 import onsite.app.platform.store.JournalEntry;
-import onsite.app.platform.store.JournalEntryKind;
-import onsite.app.platform.store.StoredInterviewTarget;
 import onsite.catalog.interview.InterviewContent;
 import onsite.coach.mock.LoopRequest;
 import onsite.coach.mock.MockLoop;
@@ -267,7 +267,7 @@ public record RoundExercisePicker(InterviewContent content, UserContext user, Ra
     private Predicate<ExerciseId> met() {
         PracticeSnapshot remembered = user.practice().now();
         Set<ExerciseId> asked = user.practice().rounds().asked();
-        Set<String> noted = user.journal().entries(JournalEntryKind.NOTE).current().stream()
+        Set<String> noted = user.journal().entries(ExerciseNote.KIND).current().stream()
                 .map(JournalEntry::id)
                 .collect(Collectors.toSet());
         return id -> remembered.isDone(id)

@@ -8,6 +8,7 @@ import onsite.app.platform.answers.SubjectSource;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.refusal.Refusals;
+import onsite.app.platform.rounds.ReadingStore;
 import onsite.app.platform.store.Journal;
 import onsite.rubrics.ChatReading;
 import onsite.rubrics.Reader;
@@ -39,7 +40,7 @@ public record ReadingService(AppContext app, List<SubjectSource> sources) {
             Reading before = subject.reading(journal);
             Reading after = step.apply(before);
             if (!after.equals(before)) {
-                journal.readings().put(subject.key(), after, app.now());
+                new ReadingStore(journal).put(subject.key(), after, app.now());
             }
         });
         return subject.reading(journal);

@@ -7,16 +7,19 @@ import java.util.List;
 import java.util.Set;
 import onsite.app.interview.advice.ExerciseTimeline;
 import onsite.app.interview.mock.CandidateWork;
+import onsite.app.interview.mock.CodeSnapshots;
 import onsite.app.interview.mock.MockUserContext;
 import onsite.app.platform.answers.RoomAnswerSource;
 import onsite.app.platform.rounds.MockEvent;
 import onsite.app.platform.rounds.MockEventCodec;
+import onsite.app.platform.rounds.MockEventLog;
+import onsite.app.platform.rounds.MockEventLog.Event;
+import onsite.app.platform.rounds.MockEventLog.Kind;
+import onsite.app.platform.rounds.RoundEntries;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundPlan;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.store.Journal;
-import onsite.app.platform.store.MockEventLog.Event;
-import onsite.app.platform.store.MockEventLog.Kind;
 import onsite.app.platform.store.SessionId;
 import onsite.interviewer.SaidLine;
 import onsite.interviewer.SavedLines;
@@ -39,7 +42,7 @@ record RoundFork(MockUserContext mock, RoundState round, Instant moment) {
         List<Event> kept = kept();
         for (Event event : kept) {
             JsonNode body = event.seq() == 0 ? MockEventCodec.withoutLoop(event) : event.body();
-            journal().sessions().append(id, event.kind(), body, event.at());
+            new MockEventLog(journal()).append(id, event.kind(), body, event.at());
         }
         RoundState fork = markAsRetry(id);
         for (RoundExerciseState item : fork.items()) {
@@ -68,7 +71,7 @@ record RoundFork(MockUserContext mock, RoundState round, Instant moment) {
 
     private RoundState markAsRetry(SessionId id) {
         MockEventCodec.append(
-                journal().sessions(),
+                new MockEventLog(journal()),
                 id,
                 new MockEvent.Retried(round.id(), moment.toEpochMilli()),
                 mock.app().now());
@@ -76,7 +79,7 @@ record RoundFork(MockUserContext mock, RoundState round, Instant moment) {
     }
 
     private List<Event> kept() {
-        List<Event> events = journal().sessions().of(round.id());
+        List<Event> events = new MockEventLog(journal()).of(round.id());
         int end = 1;
         while (events.get(end).at().isBefore(moment)
                 || CONSEQUENCES.contains(events.get(end).kind())) {
@@ -107,17 +110,15 @@ record RoundFork(MockUserContext mock, RoundState round, Instant moment) {
         String to = fork.conversation(item.index());
         // A line about a submission in the shared editor has the number of an earlier event.
         Set<String> earlier = new ExerciseTimeline(mock, round, item).linesBefore(moment);
-        List<SaidLine> lines = journal().savedLines().all(from).stream()
+        List<SaidLine> lines = journal().results(RoundEntries.LINES).all(from).stream()
                 .flatMap(saved -> saved.lines().stream())
                 .filter(line -> line.after() < events && earlier.contains(line.id()))
                 .toList();
-        journal().savedLines().keep(to, new SavedLines(0, lines), _ -> false, fork.startedAt());
-        journal()
-                .codeSnapshots()
+        journal().results(RoundEntries.LINES).keep(to, new SavedLines(0, lines), _ -> false, fork.startedAt());
+        new CodeSnapshots(journal())
                 .all(from)
                 .headMap(events)
-                .forEach((turn, code) -> journal()
-                        .codeSnapshots()
+                .forEach((turn, code) -> new CodeSnapshots(journal())
                         .keep(to, turn, code, mock.app().now()));
     }
 }

@@ -7,7 +7,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.app.interview.speech.RecordedSession.Part;
-import onsite.app.platform.store.Transcript;
+import onsite.app.platform.rounds.Transcript;
 import onsite.localmodels.speech.TimeRange;
 import onsite.localmodels.speech.Utterance;
 

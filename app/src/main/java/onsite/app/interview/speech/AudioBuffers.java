@@ -12,9 +12,10 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import onsite.app.platform.rounds.Transcript;
+import onsite.app.platform.rounds.TranscriptStore;
 import onsite.app.platform.store.Journal;
 import onsite.app.platform.store.PersonId;
-import onsite.app.platform.store.Transcript;
 import onsite.localmodels.speech.AudioBuffer;
 import onsite.localmodels.speech.LiveTranscriber;
 import onsite.localmodels.speech.OwnNames;
@@ -101,7 +102,7 @@ public final class AudioBuffers implements AutoCloseable {
         }
 
         void store(Transcript transcript) {
-            journal.transcripts().put(subject, transcript, clock.instant());
+            new TranscriptStore(journal).put(subject, transcript, clock.instant());
         }
     }
 

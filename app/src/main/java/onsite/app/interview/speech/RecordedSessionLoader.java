@@ -21,16 +21,19 @@ import onsite.app.platform.context.UserContext;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.rounds.MockEvent;
 import onsite.app.platform.rounds.MockEventCodec;
+import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundState;
+import onsite.app.platform.rounds.Transcript;
 import onsite.app.platform.session.EventCodec;
+import onsite.app.platform.session.SessionEventLog;
 import onsite.app.platform.store.JournalEntry;
 import onsite.app.platform.store.JournalEntryKind;
-import onsite.app.platform.store.MockEventLog;
+import onsite.app.platform.store.LinkedKind;
 import onsite.app.platform.store.SessionId;
 import onsite.app.platform.store.StoredSubmission;
 import onsite.app.platform.store.SubmissionId;
-import onsite.app.platform.store.Transcript;
+import onsite.app.platform.stories.StoryEntries;
 import onsite.career.story.Story;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Judgement;
@@ -52,8 +55,7 @@ record RecordedSessionLoader(AppContext app, UserContext user) {
             MockEventLog.Kind.ENDED);
 
     Optional<RoundState> round(String subject) {
-        return SessionId.of(subject)
-                .flatMap(id -> RoundState.of(user.journal().sessions().of(id)));
+        return SessionId.of(subject).flatMap(id -> RoundState.of(new MockEventLog(user.journal()).of(id)));
     }
 
     static Optional<ExerciseId> exercise(String subject) {
@@ -82,7 +84,7 @@ record RecordedSessionLoader(AppContext app, UserContext user) {
     Optional<Story> story(ExerciseId id) {
         return id.is(ExerciseRegistry.STORY)
                 ? user.journal()
-                        .entries(JournalEntryKind.STORY)
+                        .entries(StoryEntries.KIND)
                         .find(id.slug().text())
                         .map(JournalEntry::body)
                 : Optional.empty();
@@ -102,7 +104,7 @@ record RecordedSessionLoader(AppContext app, UserContext user) {
     }
 
     RecordedSession of(RoundState round) {
-        List<MockEventLog.Event> log = user.journal().sessions().of(round.id());
+        List<MockEventLog.Event> log = new MockEventLog(user.journal()).of(round.id());
         List<MockEventLog.Event> turns =
                 log.stream().filter(event -> CLOCK.contains(event.kind())).toList();
         List<Leg> legs = new ArrayList<>();
@@ -197,7 +199,9 @@ record RecordedSessionLoader(AppContext app, UserContext user) {
     /// The steps of a system design interview, whose address ends with its id.
     private Stream<Event> inOwnRoom(RoundExerciseState item, List<Leg> legs) {
         return SubmissionId.of(item.room().substring(item.room().lastIndexOf('/') + 1))
-                .flatMap(user.journal().sessionEvents(JournalEntryKind.DESIGN_INTERVIEW)::find)
+                .flatMap(new SessionEventLog(
+                        user.journal(),
+                        JournalEntryKind.of(LinkedKind.DESIGN_INTERVIEW.word(), JournalEntryKind.Fields.class))::find)
                 .stream()
                 .flatMap(talk -> EventCodec.of(DesignStep.class, "do").read(talk).stream())
                 .map(step -> new Event(onClock(step.at(), legs), words(step.event()), ""));

@@ -9,7 +9,8 @@ import onsite.app.platform.answers.Subject;
 import onsite.app.platform.answers.SubjectSource;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
-import onsite.app.platform.store.Transcript;
+import onsite.app.platform.rounds.Transcript;
+import onsite.app.platform.rounds.TranscriptStore;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.interview.Question;
 import onsite.localmodels.speech.Utterance;
@@ -34,7 +35,7 @@ public record RehearsalSubjects(AppContext app) implements SubjectSource {
     public Optional<Subject> find(UserContext user, String id) {
         String subject = id.replaceFirst(":\\d+$", "");
         return RecordedSessionLoader.exercise(subject).stream()
-                .flatMap(_ -> user.journal().transcripts().of(subject).stream())
+                .flatMap(_ -> new TranscriptStore(user.journal()).of(subject).stream())
                 .filter(told -> key(subject, told).equals(KIND + "/" + id))
                 .findFirst()
                 .flatMap(told -> of(user, subject, told));

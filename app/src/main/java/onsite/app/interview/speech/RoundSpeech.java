@@ -8,19 +8,15 @@ import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundState;
-import onsite.app.platform.store.Transcript;
+import onsite.app.platform.rounds.Transcript;
+import onsite.app.platform.rounds.TranscriptStore;
 
 /// Gives a round's reader what the candidate said aloud, except for what became a message.
 public record RoundSpeech(AppContext app, AudioBuffers recordings) {
     /// The transcript of the time that went to one item, without pauses; may be empty.
     public String during(UserContext user, RoundState round, RoundExerciseState item) {
-        List<Transcript> transcripts = user
-                .journal()
-                .transcripts()
-                .of(round.id().text())
-                .stream()
-                .map(Transcript::withoutSent)
-                .toList();
+        List<Transcript> transcripts = new TranscriptStore(user.journal())
+                .of(round.id().text()).stream().map(Transcript::withoutSent).toList();
         if (transcripts.isEmpty()) {
             return "";
         }

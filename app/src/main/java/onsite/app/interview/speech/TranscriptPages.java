@@ -13,10 +13,11 @@ import java.util.Set;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.refusal.Refusals;
+import onsite.app.platform.rounds.ReadingStore;
 import onsite.app.platform.rounds.RoundState;
+import onsite.app.platform.rounds.Transcript;
+import onsite.app.platform.rounds.TranscriptStore;
 import onsite.app.platform.store.Journal;
-import onsite.app.platform.store.Transcript;
-import onsite.app.platform.store.TranscriptStore;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.app.platform.web.Routes;
 
@@ -37,8 +38,7 @@ record TranscriptPages(AppContext app, AudioBuffers recordings) implements Route
         var loader = new RecordedSessionLoader(app, user);
         List<TranscriptView.Link> links = new ArrayList<>();
         Set<String> addresses = new HashSet<>();
-        List<TranscriptStore.Of> all =
-                new ArrayList<>(user.journal().transcripts().all());
+        List<TranscriptStore.Of> all = new ArrayList<>(new TranscriptStore(user.journal()).all());
         all.sort(Comparator.comparing(each -> each.transcript().began()));
         for (TranscriptStore.Of each : all.reversed()) {
             if (addresses.add(address(each.subject(), "", each.transcript()))) {
@@ -96,8 +96,8 @@ record TranscriptPages(AppContext app, AudioBuffers recordings) implements Route
         Journal journal = user.journal();
         journal.inTransaction(() -> {
             for (Transcript each : chosen(context, stored(user, subject))) {
-                journal.transcripts().delete(subject, each.began(), app.now());
-                journal.readings().eraseSpoken(round.orElse(RehearsalSubjects.key(subject, each)), app.now());
+                new TranscriptStore(journal).delete(subject, each.began(), app.now());
+                new ReadingStore(journal).eraseSpoken(round.orElse(RehearsalSubjects.key(subject, each)), app.now());
             }
         });
         app.store().finishErasures();
@@ -105,7 +105,7 @@ record TranscriptPages(AppContext app, AudioBuffers recordings) implements Route
     }
 
     private static List<Transcript> stored(UserContext user, String subject) {
-        return subject.matches("[a-z0-9:-]+") ? user.journal().transcripts().of(subject) : List.of();
+        return subject.matches("[a-z0-9:-]+") ? new TranscriptStore(user.journal()).of(subject) : List.of();
     }
 
     private static List<Transcript> chosen(Context context, List<Transcript> all) {

@@ -4,6 +4,7 @@ import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import io.javalin.http.HttpStatus;
 import java.util.List;
+import onsite.app.interview.advice.AdviceEntries;
 import onsite.app.interview.advice.AdviceService;
 import onsite.app.interview.advice.RoundAdvice;
 import onsite.app.interview.mock.MockContext;
@@ -15,7 +16,7 @@ import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.store.JournalEntries;
 import onsite.app.platform.store.JournalEntry;
-import onsite.app.platform.store.JournalEntryKind;
+import onsite.app.platform.stories.StoryEntries;
 import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.app.platform.web.RepeatedForms;
@@ -71,7 +72,7 @@ public record StoryReviewPages(MockContext mocks, AdviceService advice) implemen
                 .toList();
         mock.user()
                 .journal()
-                .entries(JournalEntryKind.SELF_REVIEW)
+                .entries(AdviceEntries.SELF_REVIEW)
                 .put(
                         view.round().conversation(view.item().index()),
                         view.review().with(criterion, passages),
@@ -84,7 +85,7 @@ public record StoryReviewPages(MockContext mocks, AdviceService advice) implemen
         RoundAdvice round = advice.of(mock, mock.round(context));
         StoryReviewView view = view(round, context);
         Story story = StoryFromRound.of(mock.question(view.item()).orElseThrow(), view.story(), view.review());
-        JournalEntries<Story> stories = mock.user().journal().entries(JournalEntryKind.STORY);
+        JournalEntries<Story> stories = mock.user().journal().entries(StoryEntries.KIND);
         String id = stories.current().stream()
                 .filter(saved -> saved.body().equals(story))
                 .map(JournalEntry::id)

@@ -8,6 +8,8 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import onsite.app.platform.attempts.HintLog;
+import onsite.app.platform.attempts.TutorExchange;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.Feature;
 import onsite.app.platform.context.UserContext;
@@ -15,7 +17,6 @@ import onsite.app.platform.modelclient.LanguageModelClient;
 import onsite.app.platform.modelclient.ReplyFormat;
 import onsite.app.platform.roundformats.ClarifyingQuestions;
 import onsite.app.platform.store.JournalEntry;
-import onsite.app.platform.store.TutorExchange;
 import onsite.catalog.InputNotation;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Judgement;
@@ -64,10 +65,11 @@ final class TutorConversation {
         this.user = user;
         this.topic = topic;
         this.question = question;
-        earlier = user.journal().hints().conversation(topic.id()).stream()
-                .filter(entry -> entry.at().isAfter(app.now().minus(ONE_ATTEMPT)))
-                .map(JournalEntry::body)
-                .toList();
+        earlier = new HintLog(user.journal())
+                .conversation(topic.id()).stream()
+                        .filter(entry -> entry.at().isAfter(app.now().minus(ONE_ATTEMPT)))
+                        .map(JournalEntry::body)
+                        .toList();
         Optional<Problem> problem = user.problems().find(topic.id());
         // In other exercises, the starter code may be the program to fix.
         Optional<Submission> code =
@@ -186,7 +188,7 @@ final class TutorConversation {
         String words = provesLine ? turn.words() : turn.words() + uncheckedLine(turn);
         var exchange =
                 new TutorExchange(question, prepared, model, words, checked, hasSecret && helps && !wasAccepted());
-        user.journal().hints().record(topic.id(), exchange, app.now());
+        new HintLog(user.journal()).record(topic.id(), exchange, app.now());
         return exchange;
     }
 

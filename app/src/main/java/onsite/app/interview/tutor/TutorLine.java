@@ -2,7 +2,7 @@ package onsite.app.interview.tutor;
 
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
-import onsite.app.platform.store.TutorExchange;
+import onsite.app.platform.attempts.TutorExchange;
 import onsite.app.platform.web.Html;
 
 /// Formats the tutor's replies.

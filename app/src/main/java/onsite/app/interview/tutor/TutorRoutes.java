@@ -4,14 +4,15 @@ import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.util.List;
 import java.util.Optional;
+import onsite.app.platform.attempts.HintLog;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.Feature;
 import onsite.app.platform.context.PracticeCode;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.modelclient.LanguageModelClient;
 import onsite.app.platform.refusal.Refusals;
-import onsite.app.platform.store.Erasable;
 import onsite.app.platform.store.JournalEntry;
+import onsite.app.platform.store.erasure.Erasable;
 import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.PageLayout;
 import onsite.app.platform.web.RouteAccess;
@@ -102,9 +103,10 @@ public record TutorRoutes(AppContext app, List<Feature> features, TutorJudge jud
                 !topic.work().equals(PracticeCode.NONE),
                 topic.isFree(),
                 app.model(user).server(),
-                user.journal().hints().conversation(topic.id()).stream()
-                        .map(JournalEntry::body)
-                        .toList(),
+                new HintLog(user.journal())
+                        .conversation(topic.id()).stream()
+                                .map(JournalEntry::body)
+                                .toList(),
                 pending);
         app.show(request, "interview/tutor/panel", "Tutor: " + topic.name(), PageLayout.Section.NONE, view);
     }

@@ -3,11 +3,10 @@ package onsite.app.platform.answers;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import onsite.app.platform.pasted.PastedQuestion;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.store.Journal;
 import onsite.app.platform.store.JournalEntry;
-import onsite.app.platform.store.JournalEntryKind;
-import onsite.app.platform.store.PastedQuestion;
 import onsite.catalog.interview.InterviewContent;
 import onsite.exercise.Difficulty;
 import onsite.exercise.ExerciseId;
@@ -58,13 +57,11 @@ public record QuestionFinder(InterviewContent content, Journal journal) {
 
     /// A pasted question as it was worded at a time, even if it was deleted since; empty if it was erased.
     public Optional<Question> pastedAt(Slug slug, Instant time) {
-        return journal.entries(JournalEntryKind.PASTED_QUESTION)
-                .versionAt(slug.text(), time)
-                .map(pasted -> question(slug, pasted));
+        return journal.entries(PastedQuestion.KIND).versionAt(slug.text(), time).map(pasted -> question(slug, pasted));
     }
 
     public List<Question> pasted() {
-        return pasted(journal.entries(JournalEntryKind.PASTED_QUESTION).current());
+        return pasted(journal.entries(PastedQuestion.KIND).current());
     }
 
     /// Skips an entry whose id could be taken for a built-in question's, which an edited export may have.

@@ -3,6 +3,7 @@ package onsite.app.platform.answers;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import onsite.app.platform.rounds.ReadingStore;
 import onsite.app.platform.rounds.ReadingView;
 import onsite.app.platform.store.Journal;
 import onsite.exercise.interview.Level;
@@ -56,7 +57,7 @@ public record Subject(
 
     /// Its current reading, which is new if nothing usable is stored.
     public Reading reading(Journal journal) {
-        Reading reading = journal.readings()
+        Reading reading = new ReadingStore(journal)
                 .find(key)
                 .filter(stored -> stored.isAbout(answers) || (!editable && stored.hasBegun()))
                 .map(stored -> editable ? stored.at(level) : stored)

@@ -2,7 +2,7 @@ package onsite.app.platform.cards;
 
 import java.util.List;
 import java.util.regex.Pattern;
-import onsite.app.platform.store.CardPicture;
+import onsite.app.platform.store.erasure.CardLinks;
 import onsite.app.platform.text.TextLayout;
 import onsite.app.platform.web.Html;
 import onsite.app.platform.web.Markdown;
@@ -24,7 +24,7 @@ public final class CardMarkup {
     public static final String PICTURES_PATH = "/cards/pictures/";
 
     /// A stored picture in Markdown. The group is its name.
-    public static final Pattern PICTURE = Pattern.compile("!\\[[^\\]\\[]*\\]\\((" + CardPicture.NAME + ")\\)");
+    public static final Pattern PICTURE = Pattern.compile("!\\[[^\\]\\[]*\\]\\((" + CardLinks.PICTURE + ")\\)");
 
     private static final Pattern FORMULA = Pattern.compile("(\\$\\$?)<code>([^<]*)</code>\\1");
     private static final Pattern EMPTY_HEADER = Pattern.compile("<thead>\n<tr>\n(?:<th></th>\n)++</tr>\n</thead>\n");
@@ -36,7 +36,7 @@ public final class CardMarkup {
     private static final PolicyFactory EXTRAS = new HtmlPolicyBuilder()
             .allowElements((tag, attributes) -> attributes.contains("src") ? tag : null, "img")
             .allowAttributes("src")
-            .matching((_, _, name) -> CardPicture.NAME.matcher(name).matches() ? PICTURES_PATH + name : null)
+            .matching((_, _, name) -> CardLinks.PICTURE.matcher(name).matches() ? PICTURES_PATH + name : null)
             .onElements("img")
             .allowAttributes("alt")
             .onElements("img")

@@ -9,11 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import onsite.app.platform.store.CardDeckState;
-import onsite.app.platform.store.CustomCard;
 import onsite.app.platform.store.Journal;
 import onsite.app.platform.store.JournalEntry;
-import onsite.app.platform.store.JournalEntryKind;
 import onsite.app.platform.store.SingleEntryCache;
 import onsite.catalog.Decks;
 import onsite.exercise.Card;
@@ -44,13 +41,13 @@ public final class CustomCardDeck {
 
     /// The decks that have cards: the written one, then the imported ones by name.
     public static List<Deck> all(Journal journal) {
-        return journal.cards().cached("all", () -> read(journal));
+        return new CardStore(journal).cached("all", () -> read(journal));
     }
 
     /// The decks that aren't paused. It's the same list until a card or a deck changes.
     public static List<Deck> active(Journal journal) {
-        return journal.cards().cached("active", () -> {
-            List<String> paused = journal.cards().decks(CardDeckState.Status.PAUSED);
+        return new CardStore(journal).cached("active", () -> {
+            List<String> paused = new CardStore(journal).decks(CardDeckState.Status.PAUSED);
             return all(journal).stream()
                     .filter(deck -> !paused.contains(deck.name()))
                     .toList();
@@ -59,8 +56,7 @@ public final class CustomCardDeck {
 
     private static List<Deck> read(Journal journal) {
         Map<String, List<Card>> byDeck = new TreeMap<>();
-        for (JournalEntry<CustomCard> saved :
-                journal.entries(JournalEntryKind.OWN_CARD).current()) {
+        for (JournalEntry<CustomCard> saved : journal.entries(CustomCard.KIND).current()) {
             if (Slug.isSlug(saved.id())) {
                 CustomCard body = saved.body();
                 var card = new Card(
@@ -85,7 +81,7 @@ public final class CustomCardDeck {
 
     /// Onsite's decks, and those that the candidate studies. It's the same instance until a card or a deck changes.
     public static Decks with(Decks decks, Journal journal) {
-        SingleEntryCache<Decks> joined = journal.cards().cached("joined", SingleEntryCache::new);
+        SingleEntryCache<Decks> joined = new CardStore(journal).cached("joined", SingleEntryCache::new);
         return joined.of(decks, _ -> joined(decks, active(journal)));
     }
 
@@ -96,7 +92,7 @@ public final class CustomCardDeck {
 
     /// Finds a card, even if its deck is paused.
     public static Optional<CardInDeck> find(Decks decks, Journal journal, Slug id) {
-        SingleEntryCache<Map<Slug, CardInDeck>> byId = journal.cards().cached("by id", SingleEntryCache::new);
+        SingleEntryCache<Map<Slug, CardInDeck>> byId = new CardStore(journal).cached("by id", SingleEntryCache::new);
         return Optional.ofNullable(
                 byId.of(decks, _ -> byId(withPaused(decks, journal))).get(id));
     }

@@ -20,6 +20,7 @@ import onsite.app.platform.practice.PracticeHistory;
 import onsite.app.platform.registry.ExerciseStage;
 import onsite.app.platform.report.GradedSubmission;
 import onsite.app.platform.report.Report;
+import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.MockRoundHistory;
 import onsite.app.platform.rounds.RoundResults;
 import onsite.app.platform.rounds.RoundScorer;
@@ -228,7 +229,7 @@ public record CommandContext(
     public PracticeHistory practice(LoadedContent everything, Journal journal) {
         return new PracticeHistory(
                 journal,
-                new MockRoundHistory(journal.sessions()),
+                new MockRoundHistory(new MockEventLog(journal)),
                 Feature.exercises(features, everything, journal),
                 everything.interview(),
                 new ReviewScheduler(SchedulerSettings.DEFAULT),

@@ -12,6 +12,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
+import onsite.app.platform.attempts.PracticeEntryLog;
 import onsite.app.platform.modelclient.LanguageModels;
 import onsite.app.platform.modelclient.ModelAccess;
 import onsite.app.platform.pasted.ProblemLookup;
@@ -98,7 +99,7 @@ public record AppContext(
                 person,
                 journal,
                 history,
-                new SelfRatingService(history, journal.done(), clock),
+                new SelfRatingService(history, new PracticeEntryLog(journal), clock),
                 new RequestParameterResolver(
                         new ProblemLookup(catalog(), journal),
                         history.exercises(),

@@ -9,11 +9,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import onsite.app.platform.refusal.RefusalException;
 import onsite.app.platform.refusal.Refusals;
-import onsite.app.platform.store.Erasable;
-import onsite.app.platform.store.ExerciseNote;
+import onsite.app.platform.registry.ExerciseNote;
 import onsite.app.platform.store.JournalEntries;
 import onsite.app.platform.store.JournalEntry;
 import onsite.app.platform.store.JournalEntryKind;
+import onsite.app.platform.store.erasure.Erasable;
 import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.NotePanel;
 import onsite.app.platform.web.TrashLink;
@@ -34,13 +34,13 @@ public record Notebook(UserContext user) {
 
     /// The [ExerciseId#text] of each starred exercise.
     public Set<String> starred() {
-        return user.journal().entries(JournalEntryKind.STAR).current().stream()
+        return user.journal().entries(ExerciseNote.STAR).current().stream()
                 .map(JournalEntry::id)
                 .collect(Collectors.toSet());
     }
 
     public void star(ExerciseId id, boolean starred, Instant now) {
-        var stars = user.journal().entries(JournalEntryKind.STAR);
+        var stars = user.journal().entries(ExerciseNote.STAR);
         if (starred) {
             stars.put(id.text(), new JournalEntryKind.Text(""), now);
         } else {
@@ -104,6 +104,6 @@ public record Notebook(UserContext user) {
     }
 
     private JournalEntries<ExerciseNote> notes() {
-        return user.journal().entries(JournalEntryKind.NOTE);
+        return user.journal().entries(ExerciseNote.KIND);
     }
 }

@@ -10,12 +10,13 @@ import onsite.app.platform.practice.Recommendation;
 import onsite.app.platform.practice.SelfRatingService;
 import onsite.app.platform.problemlists.SubmissionProgress;
 import onsite.app.platform.registry.ExerciseRegistry;
+import onsite.app.platform.rounds.ReadingStore;
 import onsite.app.platform.rounds.ReadingView;
+import onsite.app.platform.rounds.RoundEntries;
 import onsite.app.platform.schedule.InterviewSchedule;
+import onsite.app.platform.schedule.StoredInterviewTarget;
 import onsite.app.platform.store.Journal;
-import onsite.app.platform.store.JournalEntryKind;
 import onsite.app.platform.store.PersonId;
-import onsite.app.platform.store.StoredInterviewTarget;
 import onsite.app.platform.submissions.DraftRequestHandler;
 import onsite.app.platform.submissions.EarlierWorkLock;
 import onsite.app.platform.submissions.RequestParameterResolver;
@@ -109,13 +110,12 @@ public record UserContext(
                 .filter(round -> round.ended()
                         && round.plan().rules().withholdsAnswers()
                         && round.interviewer().isEmpty())
-                .filter(round -> journal.entries(JournalEntryKind.ADVICE)
+                .filter(round -> journal.entries(RoundEntries.ADVICE)
                         .find(round.id().text())
                         .isEmpty())
                 .filter(round -> exercise.is(ExerciseId.QUESTION)
                         || round.items().stream().anyMatch(item -> item.result().isPresent()))
-                .map(round ->
-                        new ReadingView(round.subject(), journal.readings().find(round.subject())))
+                .map(round -> new ReadingView(round.subject(), new ReadingStore(journal).find(round.subject())))
                 .filter(ReadingView::hidesAnswers)
                 .findFirst();
     }

@@ -3,10 +3,10 @@ package onsite.app.platform.editor;
 import io.javalin.http.Context;
 import java.util.Objects;
 import java.util.function.Supplier;
+import onsite.app.platform.attempts.HintLog;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.rounds.TimedStages;
-import onsite.app.platform.store.HintLog;
 import onsite.app.platform.submissions.InitialEditorCode;
 import onsite.app.platform.web.Html;
 import onsite.exercise.Language;
@@ -52,6 +52,6 @@ public record EditorRequest<E>(
 
     /// The questions, hints and solution that the candidate has opened; in a mock round, since it began.
     public HintLog.Revealed revealed() {
-        return user.journal().hints().of(HintLog.name(attempt.exercise()), attempt.helpSince());
+        return new HintLog(user.journal()).of(HintLog.name(attempt.exercise()), attempt.helpSince());
     }
 }

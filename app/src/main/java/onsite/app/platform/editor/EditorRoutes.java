@@ -10,6 +10,8 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import onsite.app.platform.attempts.HintLog;
+import onsite.app.platform.attempts.HintLog.Help;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.PracticeCode;
 import onsite.app.platform.context.UserContext;
@@ -20,8 +22,6 @@ import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.registry.ExerciseStage;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundState;
-import onsite.app.platform.store.HintLog;
-import onsite.app.platform.store.HintLog.Help;
 import onsite.app.platform.store.StoredSubmission;
 import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.Html;
@@ -285,7 +285,7 @@ public record EditorRoutes<E>(
 
     private void record(EditorRequest<E> request, HintLog.Step step, Instant since) {
         Slug name = HintLog.name(request.attempt().exercise());
-        request.user().journal().hints().record(name, step, since, app.now());
+        new HintLog(request.user().journal()).record(name, step, since, app.now());
     }
 
     private void redirect(EditorRequest<E> request, String fragment) {

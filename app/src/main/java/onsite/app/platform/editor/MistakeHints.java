@@ -4,10 +4,11 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
+import onsite.app.platform.attempts.HintLog;
+import onsite.app.platform.attempts.TutorExchange;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.store.StoredSubmission;
-import onsite.app.platform.store.TutorExchange;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Submission;
 import org.slf4j.Logger;
@@ -34,10 +35,12 @@ record MistakeHints(AppContext app, UserContext user, ExerciseId exercise) {
                 .lastAccepted(exercise, Optional.empty())
                 .map(StoredSubmission::at)
                 .orElse(Instant.MIN);
-        return user.journal().hints().conversation(exercise).stream()
-                .filter(entry -> entry.body().namesMistake() && entry.at().isAfter(solved))
-                .map(entry -> entry.body().prepared())
-                .toList();
+        return new HintLog(user.journal())
+                .conversation(exercise).stream()
+                        .filter(entry ->
+                                entry.body().namesMistake() && entry.at().isAfter(solved))
+                        .map(entry -> entry.body().prepared())
+                        .toList();
     }
 
     /// Records a hint if the code behaves like a known mistake that hasn't been named yet.
@@ -61,8 +64,7 @@ record MistakeHints(AppContext app, UserContext user, ExerciseId exercise) {
         if (mistakes.isEmpty() || shown().contains(hint)) {
             return false;
         }
-        user.journal()
-                .hints()
+        new HintLog(user.journal())
                 .record(exercise, TutorExchange.ofMistake(hint, !user.hasSolvedToday(exercise, app.now())), app.now());
         return true;
     }

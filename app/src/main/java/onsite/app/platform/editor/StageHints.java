@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import onsite.app.platform.store.HintLog.Revealed;
+import onsite.app.platform.attempts.HintLog.Revealed;
 import onsite.app.platform.web.Html;
 import onsite.app.platform.web.Markdown;
 import onsite.exercise.InterviewerNotes;

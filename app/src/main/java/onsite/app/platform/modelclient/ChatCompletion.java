@@ -8,7 +8,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import onsite.app.platform.modelclient.LanguageModelClient.Message;
-import onsite.app.platform.store.TokenUsage;
 import onsite.app.platform.text.Json;
 
 /// A server's response to a chat request.

@@ -5,7 +5,6 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.Optional;
 import onsite.app.platform.modelclient.LanguageModelClient.Unavailable;
-import onsite.app.platform.store.LanguageModelStore;
 import onsite.app.platform.store.PersonId;
 import onsite.app.platform.store.Store;
 import onsite.app.platform.text.RecordJson;
@@ -71,7 +70,8 @@ public final class LanguageModels {
     LanguageModelClient metered(LanguageModelClient model, Meter meter) {
         String name = dialectName(model);
         return model.with(
-                new DialectMemory(knownDialect(name), learned -> store.setState(name, RecordJson.write(learned))),
+                new DialectMemory(
+                        knownDialect(name), learned -> store.values().setState(name, RecordJson.write(learned))),
                 meter);
     }
 
@@ -81,7 +81,8 @@ public final class LanguageModels {
 
     private Dialect knownDialect(String name) {
         try {
-            return store.state(name)
+            return store.values()
+                    .state(name)
                     .map(json -> RecordJson.read(json, Dialect.class))
                     .orElse(Dialect.FIRST);
         } catch (IllegalArgumentException _) {
@@ -95,7 +96,7 @@ public final class LanguageModels {
         if (model.isEmpty()) {
             return ConnectionTest.NONE;
         }
-        store.clearState(dialectName(model.get()));
+        store.values().clearState(dialectName(model.get()));
         try {
             metered(model.get(), Meter.NONE).test(ModelTurns.sample().text());
             return new ConnectionTest(true, "It works: " + model.get().server().model() + " replied.");
@@ -109,27 +110,27 @@ public final class LanguageModels {
     public boolean needsYes(LlmEndpoint server) {
         return !settings.isShared()
                 && server.isPassedOn()
-                && !store.state(ALLOWED).equals(Optional.of(server.serverDigest()));
+                && !store.values().state(ALLOWED).equals(Optional.of(server.serverDigest()));
     }
 
     /// @param server the [LlmEndpoint#serverDigest] that the question named
     public void allow(String server) {
-        store.setState(ALLOWED, server);
+        store.values().setState(ALLOWED, server);
     }
 
     /// Forgets the model, its key and the yes to it.
     public void turnOff() {
         settings.turnOff();
-        store.clearState(ALLOWED);
+        store.values().clearState(ALLOWED);
     }
 
     /// Requests for each member of a group.
     public int dailyLimit() {
-        return store.state(DAILY_LIMIT).map(Integer::valueOf).orElse(USUAL_DAILY_LIMIT);
+        return store.values().state(DAILY_LIMIT).map(Integer::valueOf).orElse(USUAL_DAILY_LIMIT);
     }
 
     public void setDailyLimit(int requests) {
-        store.setState(DAILY_LIMIT, String.valueOf(requests));
+        store.values().setState(DAILY_LIMIT, String.valueOf(requests));
     }
 
     /// Why a member's request last failed on this server, as a sentence; may be empty. It can name the address, so it's

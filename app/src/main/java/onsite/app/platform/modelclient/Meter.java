@@ -1,7 +1,6 @@
 package onsite.app.platform.modelclient;
 
 import onsite.app.platform.modelclient.LanguageModelClient.Unavailable;
-import onsite.app.platform.store.TokenUsage;
 
 /// Accounts for a client's requests. By default, it counts nothing.
 interface Meter {

@@ -4,7 +4,6 @@ import java.time.Instant;
 import java.util.Optional;
 import onsite.app.platform.modelclient.LanguageModelClient.Unavailable;
 import onsite.app.platform.store.PersonId;
-import onsite.app.platform.store.TokenUsage;
 import onsite.exercise.text.HumanFormat;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

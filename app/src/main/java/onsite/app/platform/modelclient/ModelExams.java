@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import onsite.app.platform.modelclient.LanguageModelClient.Unavailable;
-import onsite.app.platform.store.LanguageModelStore;
 import onsite.app.platform.text.RecordJson;
 import onsite.rubrics.Finding;
 import onsite.rubrics.InterviewerExam;
@@ -52,7 +51,7 @@ public record ModelExams(LanguageModelStore store, Clock clock) {
             case GRADING -> examineGrading(model);
         };
         var result = new Result(examinee(server, job), clock.instant(), failure.orElse(""));
-        store.setState(name(server, job), RecordJson.write(result));
+        store.values().setState(name(server, job), RecordJson.write(result));
         return failure;
     }
 
@@ -69,9 +68,11 @@ public record ModelExams(LanguageModelStore store, Clock clock) {
         Optional<String> failure = model.reader()
                 .examine(
                         before.findings(),
-                        findings -> store.setState(
-                                PROGRESS, RecordJson.write(new Progress(before.examinee(), before.began(), findings))));
-        store.clearState(PROGRESS);
+                        findings -> store.values()
+                                .setState(
+                                        PROGRESS,
+                                        RecordJson.write(new Progress(before.examinee(), before.began(), findings))));
+        store.values().clearState(PROGRESS);
         return failure;
     }
 
@@ -81,7 +82,7 @@ public record ModelExams(LanguageModelStore store, Clock clock) {
 
     private <T> Optional<T> read(String name, Class<T> type) {
         try {
-            return store.state(name).map(json -> RecordJson.read(json, type));
+            return store.values().state(name).map(json -> RecordJson.read(json, type));
         } catch (IllegalArgumentException _) {
             return Optional.empty();
         }

@@ -8,11 +8,15 @@ import onsite.app.platform.store.JournalEntryKind;
 ///
 /// @param turn the turn that it responds to
 public record StoredRemark(int turn, String model, String text) {
+    /// The LLM interviewer's remarks.
+    public static final JournalEntryKind<JournalEntryKind.Fields> KIND =
+            JournalEntryKind.of("remark", JournalEntryKind.Fields.class);
+
     /// Oldest first.
     ///
     /// @param conversation its id, unique among all features
     public static List<StoredRemark> of(Journal journal, String conversation) {
-        return journal.entries(JournalEntryKind.REMARK).all(conversation).stream()
+        return journal.entries(KIND).all(conversation).stream()
                 .map(entry -> entry.body().fields())
                 .filter(fields -> fields.getOrDefault("turn", "").matches("\\d{1,9}"))
                 .map(fields -> new StoredRemark(

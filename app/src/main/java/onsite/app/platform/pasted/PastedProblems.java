@@ -6,8 +6,6 @@ import java.util.Optional;
 import onsite.app.platform.store.Journal;
 import onsite.app.platform.store.JournalEntries;
 import onsite.app.platform.store.JournalEntry;
-import onsite.app.platform.store.JournalEntryKind;
-import onsite.app.platform.store.PastedProblem;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Problem;
 import onsite.exercise.Slug;
@@ -18,7 +16,7 @@ public record PastedProblems(Journal journal) {
     public static final String FOR_APPS = "/api/v1/pasted-problems";
 
     public JournalEntries<PastedProblem> entries() {
-        return journal.entries(JournalEntryKind.PASTED_PROBLEM);
+        return journal.entries(PastedProblem.KIND);
     }
 
     /// Whether an entry has this kind of id, which an edited export can ignore.

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import onsite.app.platform.cards.CustomCardDeck;
-import onsite.app.platform.store.StoredInterviewTarget;
+import onsite.app.platform.schedule.StoredInterviewTarget;
 import onsite.catalog.Decks;
 import onsite.coach.memory.StudyDay;
 import onsite.coach.plan.Planner;

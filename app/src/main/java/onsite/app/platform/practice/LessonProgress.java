@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import onsite.app.platform.lessons.Lesson;
 import onsite.app.platform.lessons.LessonCatalog;
+import onsite.app.platform.lessons.LessonEntries;
 import onsite.app.platform.store.Journal;
 import onsite.app.platform.store.JournalEntry;
 import onsite.app.platform.store.JournalEntryKind;
@@ -35,7 +36,7 @@ public record LessonProgress(
 
     public static LessonProgress of(LoadedContent content, Journal journal, PracticeHistory practice) {
         List<JournalEntry<JournalEntryKind.Text>> entries =
-                journal.entries(JournalEntryKind.LESSON).current();
+                journal.entries(LessonEntries.KIND).current();
         Set<String> opened = entries.stream().map(JournalEntry::id).collect(Collectors.toSet());
         Map<String, LocalDate> finished = entries.stream()
                 .filter(entry -> meansFinished(entry.body()))

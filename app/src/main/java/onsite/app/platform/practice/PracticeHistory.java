@@ -17,20 +17,22 @@ import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import onsite.app.platform.attempts.PracticeEntry;
+import onsite.app.platform.attempts.PracticeEntryLog;
 import onsite.app.platform.cards.CardCounts;
+import onsite.app.platform.lessons.LessonEntries;
 import onsite.app.platform.problemlists.ProblemList;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.rounds.MockRoundHistory;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.schedule.CompanyProfiles;
 import onsite.app.platform.schedule.InterviewSchedule;
+import onsite.app.platform.schedule.StoredInterviewTarget;
 import onsite.app.platform.store.Journal;
 import onsite.app.platform.store.JournalEntry;
 import onsite.app.platform.store.JournalEntryKind;
-import onsite.app.platform.store.PracticeEntry;
 import onsite.app.platform.store.SingleEntryCache;
 import onsite.app.platform.store.StoreException;
-import onsite.app.platform.store.StoredInterviewTarget;
 import onsite.catalog.Decks;
 import onsite.catalog.interview.InterviewContent;
 import onsite.coach.loop.InterviewSkillArea;
@@ -83,7 +85,7 @@ public final class PracticeHistory {
         this.rounds = rounds;
         this.exercises = exercises;
         this.memories = new PracticeSnapshotCache(
-                journal.done(),
+                new PracticeEntryLog(journal),
                 this::discipline,
                 scheduler,
                 () -> journal.zones().itinerary(zone),
@@ -156,7 +158,7 @@ public final class PracticeHistory {
             log.warn("new verdicts don't count yet: {}", e.getMessage());
         }
         PracticeSnapshot practiced = memories.now();
-        var lessons = journal.entries(JournalEntryKind.LESSON).current();
+        var lessons = journal.entries(LessonEntries.KIND).current();
         return withLessons.get(
                 List.of(SingleEntryCache.identity(practiced), lessons),
                 () -> practiced.withLessons(lessonDays(lessons)));
@@ -177,19 +179,18 @@ public final class PracticeHistory {
     /// Records practice entries for new verdicts and finished rounds, and the current time zone.
     private synchronized void rate() {
         // After an erasure, new verdicts can bring the count back to an earlier value.
-        List<Long> judged =
-                List.of(journal.erasures().newest(), journal.practice().judgements());
+        List<Long> judged = List.of(journal.erasures().newest(), new JudgedSubmissionQueries(journal).judgements());
         if (!judged.equals(judgements)) {
             ratings.rate();
             judgements = judged;
         }
         List<RoundState> past = rounds.all();
         if (!past.equals(seen)) {
-            journal.done()
+            new PracticeEntryLog(journal)
                     .add(past.stream().flatMap(round -> round.done().stream()).toList());
             seen = past;
         }
-        long practiced = journal.done().newest();
+        long practiced = new PracticeEntryLog(journal).newest();
         if (practiced != zoneNotedFor) {
             zoneNotedFor = practiced;
             journal.zones().note(zone, clock.instant());

@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import onsite.app.platform.attempts.PracticeEntry;
+import onsite.app.platform.attempts.PracticeEntryLog;
 import onsite.app.platform.problemlists.MissingProblem;
+import onsite.app.platform.registry.CustomExercise;
 import onsite.app.platform.registry.ExerciseRegistry;
-import onsite.app.platform.store.CustomExercise;
 import onsite.app.platform.store.Journal;
-import onsite.app.platform.store.JournalEntryKind;
-import onsite.app.platform.store.PracticeEntry;
 import onsite.coach.evidence.ExpectedTime;
 import onsite.exercise.Difficulty;
 import onsite.exercise.ExerciseId;
@@ -81,8 +81,8 @@ public final class SolvedElsewhere {
     /// Stores one solve, even if it was taken back before.
     public static void store(CustomExercise exercise, Instant solvedAt, Journal journal, Instant now) {
         journal.inTransaction(() -> {
-            journal.entries(JournalEntryKind.OWN_EXERCISE).put(exercise.id(), exercise, now);
-            journal.done().addListed(ExerciseId.own(exercise.id()), solvedAt, now);
+            journal.entries(CustomExercise.KIND).put(exercise.id(), exercise, now);
+            new PracticeEntryLog(journal).addListed(ExerciseId.own(exercise.id()), solvedAt, now);
         });
     }
 
@@ -92,8 +92,8 @@ public final class SolvedElsewhere {
             return;
         }
         journal.inTransaction(() -> solves(problem).forEach(id -> {
-            journal.done().takeBack(PracticeEntry.listed(id, now), now);
-            journal.entries(JournalEntryKind.OWN_EXERCISE).remove(id.slug().text(), now);
+            new PracticeEntryLog(journal).takeBack(PracticeEntry.listed(id, now), now);
+            journal.entries(CustomExercise.KIND).remove(id.slug().text(), now);
         }));
     }
 }

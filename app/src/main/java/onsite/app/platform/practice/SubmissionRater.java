@@ -14,16 +14,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import onsite.app.platform.attempts.HintLog;
+import onsite.app.platform.attempts.HintLog.Help;
+import onsite.app.platform.attempts.HintLog.Step;
+import onsite.app.platform.attempts.PracticeEntry;
+import onsite.app.platform.attempts.PracticeEntryLog;
 import onsite.app.platform.pasted.PastedProblems;
+import onsite.app.platform.practice.JudgedSubmissionQueries.Attempt;
 import onsite.app.platform.registry.ExerciseStage;
-import onsite.app.platform.store.HintLog;
-import onsite.app.platform.store.HintLog.Help;
-import onsite.app.platform.store.HintLog.Step;
 import onsite.app.platform.store.Journal;
 import onsite.app.platform.store.JournalEntry;
-import onsite.app.platform.store.JudgedSubmissionQueries;
-import onsite.app.platform.store.JudgedSubmissionQueries.Attempt;
-import onsite.app.platform.store.PracticeEntry;
 import onsite.app.platform.store.StoredSubmission;
 import onsite.app.platform.store.SubmissionId;
 import onsite.app.platform.store.TimeZoneLog.Itinerary;
@@ -65,7 +65,7 @@ public final class SubmissionRater {
     /// Rates the unrated submissions, and re-rates all later ones for the same exercises, because a rating depends
     /// on the earlier ones.
     public void rate() {
-        JudgedSubmissionQueries.Unrated found = journal.practice().unrated(ratedUpTo);
+        JudgedSubmissionQueries.Unrated found = new JudgedSubmissionQueries(journal).unrated(ratedUpTo);
         ratedUpTo = found.rated();
         // One transaction per exercise, because an import may bring years of submissions.
         for (ExerciseId id :
@@ -79,10 +79,10 @@ public final class SubmissionRater {
         journal.inTransaction(() -> {
             Set<String> disputed = disputed(exercise);
             List<PracticeEntry> entries = unrated(exercise, disputed, isAll);
-            journal.done().add(entries);
+            new PracticeEntryLog(journal).add(entries);
             entries.stream()
                     .filter(entry -> disputed.contains(entry.cause()))
-                    .forEach(entry -> journal.done().takeBack(entry, entry.at()));
+                    .forEach(entry -> new PracticeEntryLog(journal).takeBack(entry, entry.at()));
         });
     }
 
@@ -95,22 +95,23 @@ public final class SubmissionRater {
         if (pasted.isEmpty() || pasted.get().body().disputes().isEmpty()) {
             return Set.of();
         }
-        return journal.practice().of(List.of(exercise)).stream()
-                .filter(attempt -> journal.history()
-                        .find(attempt.id())
-                        .flatMap(StoredSubmission::judgement)
-                        .filter(pasted.get().body()::disputes)
-                        .isPresent())
-                .map(attempt -> attempt.id().text())
-                .collect(Collectors.toSet());
+        return new JudgedSubmissionQueries(journal)
+                .of(List.of(exercise)).stream()
+                        .filter(attempt -> journal.history()
+                                .find(attempt.id())
+                                .flatMap(StoredSubmission::judgement)
+                                .filter(pasted.get().body()::disputes)
+                                .isPresent())
+                        .map(attempt -> attempt.id().text())
+                        .collect(Collectors.toSet());
     }
 
     private List<PracticeEntry> unrated(ExerciseId exercise, Set<String> disputed, boolean isAll) {
         var solving = new Solving(
                 expected.apply(exercise).orElse(ExpectedTime.of(Difficulty.MEDIUM)),
-                journal.hints().steps(HintLog.name(exercise)));
+                new HintLog(journal).steps(HintLog.name(exercise)));
         List<PracticeEntry> done = new ArrayList<>();
-        List<Attempt> attempts = journal.practice().of(ExerciseStage.ids(exercise));
+        List<Attempt> attempts = new JudgedSubmissionQueries(journal).of(ExerciseStage.ids(exercise));
         boolean staged =
                 attempts.stream().anyMatch(attempt -> !attempt.exercise().equals(exercise));
         for (Attempt attempt : attempts) {

@@ -10,12 +10,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.app.platform.lessons.LessonCatalog;
+import onsite.app.platform.registry.ExerciseNote;
 import onsite.app.platform.registry.ProblemQuery;
 import onsite.app.platform.store.Journal;
 import onsite.app.platform.store.JournalEntries;
 import onsite.app.platform.store.JournalEntry;
-import onsite.app.platform.store.JournalEntryKind;
-import onsite.app.platform.store.PersonalList;
 import onsite.app.platform.web.FormParams;
 import onsite.catalog.snapshot.LoadedContent;
 import onsite.exercise.ExerciseId;
@@ -81,7 +80,7 @@ public record ProblemList(String id, String name, Kind kind, Set<Slug> problems,
 
     /// One person's lists, and their starred problems if they have any.
     public static List<ProblemList> personal(Journal journal) {
-        JournalEntries<PersonalList> own = journal.entries(JournalEntryKind.OWN_LIST);
+        JournalEntries<PersonalList> own = journal.entries(PersonalList.KIND);
         List<ProblemList> lists = new ArrayList<>(own.cached(
                 "lists",
                 () -> own.current().stream()
@@ -89,7 +88,7 @@ public record ProblemList(String id, String name, Kind kind, Set<Slug> problems,
                                 of(entry.id(), entry.body().name(), Kind.PERSONAL, List.of(section(entry.body()))))
                         .toList()));
         String prefix = ExerciseId.PROBLEM + ":";
-        List<String> starred = journal.entries(JournalEntryKind.STAR).current().stream()
+        List<String> starred = journal.entries(ExerciseNote.STAR).current().stream()
                 .map(JournalEntry::id)
                 .filter(id -> id.startsWith(prefix))
                 .map(id -> id.substring(prefix.length()))

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
-import onsite.app.platform.store.TokenUsage;
+import onsite.app.platform.modelclient.TokenUsage;
 import onsite.coach.mock.RoundResult;
 import onsite.coach.mock.WordsVote;
 import onsite.coach.session.ScoreRow;

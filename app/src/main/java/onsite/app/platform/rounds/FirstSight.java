@@ -6,14 +6,16 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import onsite.app.platform.attempts.HintLog;
+import onsite.app.platform.attempts.PracticeEntryLog;
 import onsite.app.platform.compat.RuleVersion;
 import onsite.app.platform.lessons.Lesson;
+import onsite.app.platform.lessons.LessonEntries;
+import onsite.app.platform.registry.ExerciseNote;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.store.Draft;
 import onsite.app.platform.store.DraftKey;
-import onsite.app.platform.store.HintLog;
 import onsite.app.platform.store.Journal;
-import onsite.app.platform.store.JournalEntryKind;
 import onsite.coach.loop.InterviewSkillArea;
 import onsite.coach.mock.RoundResult;
 import onsite.coach.readiness.MockResult.Outcome;
@@ -150,14 +152,15 @@ public record FirstSight(Journal journal, MockRoundHistory history, RoundResults
 
     private boolean hasSeenHelp(ExerciseId exercise, Instant start) {
         boolean hasReadDesign = exercise.is(ExerciseRegistry.SYSTEM_DESIGN)
-                && journal.entries(JournalEntryKind.LESSON)
+                && journal.entries(LessonEntries.KIND)
                         .find(new ExerciseId(Lesson.WORKED, exercise.slug()).text())
                         .filter(opened -> opened.addedAt().isBefore(start))
                         .isPresent();
         return hasReadDesign
-                || journal.hints().steps(HintLog.name(exercise)).stream()
-                        .anyMatch(step -> step.body().kind() != HintLog.Help.ASKED
-                                && step.at().isBefore(start));
+                || new HintLog(journal)
+                        .steps(HintLog.name(exercise)).stream()
+                                .anyMatch(step -> step.body().kind() != HintLog.Help.ASKED
+                                        && step.at().isBefore(start));
     }
 
     private boolean hasWorkedOn(RoundExerciseState item, Instant start) {
@@ -172,19 +175,19 @@ public record FirstSight(Journal journal, MockRoundHistory history, RoundResults
                         journal.drafts().earlier(draft.editor()).stream().map(Draft.Earlier::at)));
         // People should prepare their stories.
         boolean sawAnswer = !isAboutExperience(item)
-                && journal.done()
+                && new PracticeEntryLog(journal)
                         .firstRated(exercise)
                         .filter(entry -> entry.at().isBefore(start))
                         .isPresent();
         boolean tookNotes = !isAboutExperience(item)
-                && journal.entries(JournalEntryKind.NOTE)
+                && journal.entries(ExerciseNote.KIND)
                         .find(exercise.text())
                         .filter(note -> note.addedAt().isBefore(start))
                         .isPresent();
         return sawAnswer
                 || tookNotes
                 || results.scorer().submissions().wasSubmitted(exercise, start)
-                || Stream.concat(journal.done().listedAt(exercise).stream(), edited)
+                || Stream.concat(new PracticeEntryLog(journal).listedAt(exercise).stream(), edited)
                         .anyMatch(start::isAfter);
     }
 

@@ -1,8 +1,10 @@
 package onsite.app.platform.rounds;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import onsite.app.platform.store.MockEventLog.Event;
+import onsite.app.platform.rounds.MockEventLog.Event;
+import onsite.app.platform.store.SessionId;
 
 /// Validates the session events of exports and imports.
 public final class ImportedRoundValidator {
@@ -11,6 +13,13 @@ public final class ImportedRoundValidator {
     /// Only checks a session's first event, because a replay skips later events that it can't use.
     ///
     /// @return the validation error; empty if the event is valid
+    /// Implements [ExportArchive.EventCheck].
+    public static Optional<String> check(String session, int seq, String json) {
+        MockEventLog.Happened happened = MockEventLog.KIND.read(json);
+        return complaint(
+                new MockEventLog.Event(new SessionId(session), seq, happened.kind(), happened.body(), Instant.EPOCH));
+    }
+
     public static Optional<String> complaint(Event event) {
         return switch (event.kind()) {
             case ROUND ->

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import onsite.app.platform.store.MockEventLog.Event;
+import onsite.app.platform.rounds.MockEventLog.Event;
 import onsite.app.platform.store.SessionId;
 import onsite.coach.mock.MockLoop;
 

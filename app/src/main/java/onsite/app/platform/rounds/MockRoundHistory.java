@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import onsite.app.platform.store.MockEventLog;
 import onsite.exercise.ExerciseId;
 
 /// One person's mock rounds, oldest first. Reads the log again only when it has grown. A retry is only

@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import onsite.app.platform.store.MockEventLog;
 import onsite.app.platform.store.SessionId;
 import onsite.coach.mock.RoundResult;
 import onsite.coach.mock.Scorecard;

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import onsite.app.platform.store.MockEventLog.Event;
+import onsite.app.platform.rounds.MockEventLog.Event;
 import onsite.coach.mock.RoundVote;
 import onsite.exercise.interview.Grade;
 import org.jspecify.annotations.Nullable;

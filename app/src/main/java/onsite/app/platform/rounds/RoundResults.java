@@ -9,11 +9,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import onsite.app.platform.rounds.KeptRound.Words;
+import onsite.app.platform.rounds.KeptRound.Work;
 import onsite.app.platform.rounds.RoundSubmissions.Judging;
 import onsite.app.platform.store.Journal;
-import onsite.app.platform.store.KeptRound;
-import onsite.app.platform.store.KeptRound.Words;
-import onsite.app.platform.store.KeptRound.Work;
 import onsite.app.platform.store.SessionId;
 import onsite.coach.mock.AssessmentScore;
 import onsite.coach.mock.RoundMeasurement;
@@ -98,7 +97,7 @@ public final class RoundResults {
         Instant ended = round.endedAt().orElseThrow();
         // Read this before scoring, so that a verdict that arrives meanwhile counts as new.
         Judging judging = judging(round, ended);
-        List<KeptRound> stored = journal.roundResults().all(round.id().text());
+        List<KeptRound> stored = journal.results(KeptRound.KIND).all(round.id().text());
         Predicate<KeptRound> coversWork = kept ->
                 kept.work().ended().equals(ended) && kept.work().judged().containsAll(judging.judged());
         Optional<KeptRound> first = stored.stream().filter(coversWork).findFirst();
@@ -128,7 +127,7 @@ public final class RoundResults {
     }
 
     private KeptRound store(RoundState round, KeptRound result, Predicate<KeptRound> applies) {
-        return journal.roundResults().keep(round.id().text(), result, applies, clock.instant());
+        return journal.results(KeptRound.KIND).keep(round.id().text(), result, applies, clock.instant());
     }
 
     private Judging judging(RoundState round, Instant ended) {
@@ -200,7 +199,7 @@ public final class RoundResults {
                                 || (item.plan().lacksSimulation()
                                         && item.result().isPresent()))
                 || (round.plan().needsReader()
-                        && !journal.transcripts().of(round.id().text()).isEmpty());
+                        && !new TranscriptStore(journal).of(round.id().text()).isEmpty());
     }
 
     /// Once a reader has doubts about an approach, the code alone no longer gets the vote.

@@ -63,7 +63,7 @@ public final class RoundScorer {
     }
 
     public Optional<Reading> reading(RoundState round) {
-        return round.plan().rules().hasReaders() ? journal.readings().find(round.subject()) : Optional.empty();
+        return round.plan().rules().hasReaders() ? new ReadingStore(journal).find(round.subject()) : Optional.empty();
     }
 
     /// Scores each exercise. A round that a friend conducts has no scorecards.

@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
-import onsite.app.platform.store.HintLog;
-import onsite.app.platform.store.HintLog.Help;
+import onsite.app.platform.attempts.HintLog;
+import onsite.app.platform.attempts.HintLog.Help;
 import onsite.app.platform.store.Journal;
 
 /// Looks up where a round stood at an earlier moment: its timer, and the help that the candidate had by then.
@@ -25,9 +25,10 @@ public record RoundTimeline(Journal journal) {
     }
 
     RoundState asOf(RoundState round, Instant moment) {
-        return RoundState.of(journal.sessions().of(round.id()).stream()
-                        .takeWhile(event -> !event.at().isAfter(moment))
-                        .toList())
+        return RoundState.of(new MockEventLog(journal)
+                        .of(round.id()).stream()
+                                .takeWhile(event -> !event.at().isAfter(moment))
+                                .toList())
                 .orElse(round);
     }
 
@@ -57,12 +58,13 @@ public record RoundTimeline(Journal journal) {
 
     /// The indexes of the help that the candidate opened on the exercise's own page, just before or during the round.
     private List<Integer> opened(Help kind, RoundState round, RoundExerciseState item, Instant until) {
-        return journal.hints().steps(HintLog.name(item.exercise())).stream()
-                .filter(step -> step.at().isAfter(round.startedAt().minus(FRESH))
-                        && !step.at().isAfter(until))
-                .filter(step -> step.body().kind() == kind)
-                .map(step -> step.body().item())
-                .distinct()
-                .toList();
+        return new HintLog(journal)
+                .steps(HintLog.name(item.exercise())).stream()
+                        .filter(step -> step.at().isAfter(round.startedAt().minus(FRESH))
+                                && !step.at().isAfter(until))
+                        .filter(step -> step.body().kind() == kind)
+                        .map(step -> step.body().item())
+                        .distinct()
+                        .toList();
     }
 }

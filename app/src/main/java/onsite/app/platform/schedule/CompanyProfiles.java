@@ -6,11 +6,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import onsite.app.platform.problemlists.PersonalList;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.store.Journal;
 import onsite.app.platform.store.JournalEntry;
-import onsite.app.platform.store.JournalEntryKind;
-import onsite.app.platform.store.PersonalList;
 import onsite.career.application.Application;
 import onsite.career.application.Preparation;
 import onsite.catalog.interview.InterviewContent;
@@ -82,7 +81,7 @@ public record CompanyProfiles(InterviewContent content, Journal journal, Exercis
         return application
                 .prepared()
                 .list()
-                .flatMap(id -> journal.entries(JournalEntryKind.OWN_LIST).current().stream()
+                .flatMap(id -> journal.entries(PersonalList.KIND).current().stream()
                         .filter(entry -> entry.id().equals(id))
                         .findFirst())
                 .map(JournalEntry::body);

@@ -12,12 +12,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
+import onsite.app.platform.schedule.StoredInterviewTarget.Details;
+import onsite.app.platform.schedule.StoredInterviewTarget.Interview;
 import onsite.app.platform.store.Journal;
 import onsite.app.platform.store.SingleEntryCache;
 import onsite.app.platform.store.StoreException;
-import onsite.app.platform.store.StoredInterviewTarget;
-import onsite.app.platform.store.StoredInterviewTarget.Details;
-import onsite.app.platform.store.StoredInterviewTarget.Interview;
 import onsite.career.application.ApplicationBoard;
 import onsite.career.application.Appointment;
 import onsite.career.application.TrackedApplication;
@@ -59,7 +58,7 @@ public final class InterviewSchedule {
     }
 
     private ApplicationBoard board() {
-        return journal.applications().board(zone, LocalDate.ofInstant(clock.instant(), zone));
+        return new ApplicationStore(journal).board(zone, LocalDate.ofInstant(clock.instant(), zone));
     }
 
     /// The plan's settings with every interview, starting with the next one; empty without a plan.
@@ -77,7 +76,8 @@ public final class InterviewSchedule {
 
     /// An older plan can also arrive in an export, so this looks for one every time.
     private Optional<StoredInterviewTarget> stored() {
-        Optional<StoredInterviewTarget> stored = journal.targets().only();
+        Optional<StoredInterviewTarget> stored =
+                journal.entries(StoredInterviewTarget.KIND).only();
         if (stored.filter(plan -> plan.from(today()).stream()
                         .anyMatch(each -> each.details().isEmpty()))
                 .isEmpty()) {
@@ -88,7 +88,7 @@ public final class InterviewSchedule {
         } catch (StoreException e) { // the next call tries again
             log.warn("the plan's interviews have no pages yet: {}", e.getMessage());
         }
-        return journal.targets().only();
+        return journal.entries(StoredInterviewTarget.KIND).only();
     }
 
     private StoredInterviewTarget merge(StoredInterviewTarget stored, ApplicationBoard board, LocalDate today) {

@@ -12,11 +12,9 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import onsite.app.platform.store.Assignment;
+import onsite.app.platform.schedule.StoredInterviewTarget.Details;
+import onsite.app.platform.schedule.StoredInterviewTarget.Interview;
 import onsite.app.platform.store.Journal;
-import onsite.app.platform.store.StoredInterviewTarget;
-import onsite.app.platform.store.StoredInterviewTarget.Details;
-import onsite.app.platform.store.StoredInterviewTarget.Interview;
 import onsite.app.platform.store.SubmissionId;
 import onsite.career.application.Application;
 import onsite.career.application.ApplicationBoard;
@@ -55,21 +53,23 @@ public final class ScheduleWriter {
     /// Gives each company in an older plan an application. Its id and time follow from the plan, so two computers
     /// with the same plan make the same one.
     void migrate() {
-        journal.inTransaction(() -> journal.targets().only().ifPresent(old -> {
-            List<Assignment> assigned = journal.assignments(today);
-            List<Interview> settled = old.all()
-                    .map(each -> isAssigned(each, assigned) ? each.with(Details.GOAL) : each)
-                    .map(each -> isUnsettled(each) ? settle(each, old.at()) : each)
-                    .toList();
-            // An upgrade doesn't change what somebody's plan is for.
-            Set<String> planned = settled.stream().map(Interview::key).collect(Collectors.toSet());
-            List<String> unplanned = schedule.appointments(
-                            new ApplicationBoard(journal.applications().all(zone), today))
-                    .map(Interview::key)
-                    .filter(key -> !planned.contains(key))
-                    .toList();
-            store(old, settled, unplanned);
-        }));
+        journal.inTransaction(() -> journal.entries(StoredInterviewTarget.KIND)
+                .only()
+                .ifPresent(old -> {
+                    List<Assignment> assigned = new AssignmentStore(journal.store()).dueSince(today, journal.person());
+                    List<Interview> settled = old.all()
+                            .map(each -> isAssigned(each, assigned) ? each.with(Details.GOAL) : each)
+                            .map(each -> isUnsettled(each) ? settle(each, old.at()) : each)
+                            .toList();
+                    // An upgrade doesn't change what somebody's plan is for.
+                    Set<String> planned = settled.stream().map(Interview::key).collect(Collectors.toSet());
+                    List<String> unplanned = schedule.appointments(
+                                    new ApplicationBoard(new ApplicationStore(journal).all(zone), today))
+                            .map(Interview::key)
+                            .filter(key -> !planned.contains(key))
+                            .toList();
+                    store(old, settled, unplanned);
+                }));
     }
 
     private static boolean isAssigned(Interview interview, List<Assignment> assigned) {
@@ -102,20 +102,22 @@ public final class ScheduleWriter {
 
     /// Adds an application's interviews to a plan that had left them out.
     public void include(String application) {
-        journal.targets()
+        journal.entries(StoredInterviewTarget.KIND)
                 .only()
                 .filter(plan -> plan.unplanned().stream().anyMatch(key -> key.startsWith(application + "/")))
                 .ifPresent(plan -> {
                     List<String> rest = plan.unplanned().stream()
                             .filter(key -> !key.startsWith(application + "/"))
                             .toList();
-                    journal.targets().put(plan.leavingOut(rest, now), now);
+                    journal.entries(StoredInterviewTarget.KIND).put(plan.leavingOut(rest, now), now);
                 });
     }
 
     private List<String> unplannedBesides(List<Interview> planned) {
-        List<String> keys = new ArrayList<>(
-                journal.targets().only().map(StoredInterviewTarget::unplanned).orElse(List.of()));
+        List<String> keys = new ArrayList<>(journal.entries(StoredInterviewTarget.KIND)
+                .only()
+                .map(StoredInterviewTarget::unplanned)
+                .orElse(List.of()));
         planned.forEach(each -> keys.remove(each.key()));
         return keys;
     }
@@ -132,7 +134,7 @@ public final class ScheduleWriter {
                 Optional.of(name).filter(text -> !text.isBlank()).map(schedule.profiles()::original);
         Optional<Slug> slug = company.map(Company::slug);
         LocalDate date = settings.date();
-        List<Assignment> assigned = journal.assignments(today);
+        List<Assignment> assigned = new AssignmentStore(journal.store()).dueSince(today, journal.person());
         Optional<StoredInterviewTarget> running =
                 schedule.target().filter(old -> !old.from(today).isEmpty());
         List<Interview> all = running.stream()
@@ -186,12 +188,14 @@ public final class ScheduleWriter {
 
     /// Among several, the one that has an interview on that day, or else any date.
     private Optional<TrackedApplication> open(Company company, LocalDate day) {
-        return journal.applications().all(zone).reversed().stream()
-                .filter(each -> each.now().isOpen() && each.now().stage().compareTo(ApplicationStage.OFFER) < 0)
-                .filter(each -> schedule.profiles().slug(each.company()).equals(company.slug()))
-                .min(Comparator.comparing((TrackedApplication each) ->
-                                each.now().dates().stream().noneMatch(date -> date.isInterviewOn(day)))
-                        .thenComparing(each -> each.now().dates().isEmpty()));
+        return new ApplicationStore(journal)
+                .all(zone).reversed().stream()
+                        .filter(each ->
+                                each.now().isOpen() && each.now().stage().compareTo(ApplicationStage.OFFER) < 0)
+                        .filter(each -> schedule.profiles().slug(each.company()).equals(company.slug()))
+                        .min(Comparator.comparing((TrackedApplication each) ->
+                                        each.now().dates().stream().noneMatch(date -> date.isInterviewOn(day)))
+                                .thenComparing(each -> each.now().dates().isEmpty()));
     }
 
     /// @return the id of the application
@@ -202,24 +206,22 @@ public final class ScheduleWriter {
             return existing.get().id();
         }
         // An erased or removed application's id must not come back, so the revision is a part of the seed.
-        long seed = Objects.hash(
-                company.slug().text(), date.toString(), journal.applications().revision());
+        long seed = Objects.hash(company.slug().text(), date.toString(), new ApplicationStore(journal).revision());
         SubmissionId id = SubmissionId.next(at, new SplittableRandom(seed));
-        journal.applications().begin(id, edit.apply(Application.to(company.name(), "")), Optional.empty(), at);
+        new ApplicationStore(journal).begin(id, edit.apply(Application.to(company.name(), "")), Optional.empty(), at);
         return id.text();
     }
 
     private Optional<TrackedApplication> find(String id) {
-        return journal.applications().all(zone).stream()
-                .filter(each -> each.id().equals(id))
-                .findFirst();
+        return new ApplicationStore(journal)
+                .all(zone).stream().filter(each -> each.id().equals(id)).findFirst();
     }
 
     private void change(String id, Instant at, UnaryOperator<Application> edit) {
         find(id).map(TrackedApplication::now).ifPresent(before -> {
             Application after = edit.apply(before);
             if (!after.equals(before)) {
-                journal.applications().add(new SubmissionId(id), after, Optional.empty(), at);
+                new ApplicationStore(journal).add(new SubmissionId(id), after, Optional.empty(), at);
             }
         });
     }
@@ -245,9 +247,10 @@ public final class ScheduleWriter {
             var id = new SubmissionId(application.id());
             if (application.changes().size() == 1
                     && after.equals(Application.to(state.company(), "").at(state.stage()))) {
-                journal.applications().undo(id, application.changes().getFirst().at(), now);
+                new ApplicationStore(journal)
+                        .undo(id, application.changes().getFirst().at(), now);
             } else {
-                journal.applications().add(id, after, Optional.empty(), now);
+                new ApplicationStore(journal).add(id, after, Optional.empty(), now);
             }
         });
     }
@@ -265,7 +268,7 @@ public final class ScheduleWriter {
                 last.date(),
                 Optional.empty(),
                 Optional.of(new Details(Optional.empty(), Optional.empty(), false)));
-        journal.targets()
+        journal.entries(StoredInterviewTarget.KIND)
                 .put(
                         target.with(
                                         goals.isEmpty() ? end : goals.getFirst(),

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import onsite.app.platform.store.SessionEventLog.StoredSession;
+import onsite.app.platform.session.SessionEventLog.StoredSession;
 import onsite.app.platform.text.RecordJson;
 import onsite.coach.session.TimedEvent;
 import onsite.exercise.ExerciseId;

@@ -8,18 +8,19 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import onsite.app.platform.attempts.PracticeEntry;
+import onsite.app.platform.attempts.PracticeEntryLog;
 import onsite.app.platform.refusal.RefusalException;
 import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.rounds.MockRoundLinker;
+import onsite.app.platform.rounds.RoundEntries;
 import onsite.app.platform.rounds.RoundExerciseState;
+import onsite.app.platform.session.SessionEventLog.StoredEvent;
+import onsite.app.platform.session.SessionEventLog.StoredSession;
 import onsite.app.platform.store.DraftStore;
 import onsite.app.platform.store.Journal;
 import onsite.app.platform.store.JournalEntryKind;
-import onsite.app.platform.store.PracticeEntry;
-import onsite.app.platform.store.SessionEventLog;
-import onsite.app.platform.store.SessionEventLog.StoredEvent;
-import onsite.app.platform.store.SessionEventLog.StoredSession;
 import onsite.app.platform.store.SubmissionId;
 import onsite.coach.session.SessionResult;
 import onsite.coach.session.SessionScore;
@@ -73,7 +74,7 @@ public record SessionStore<V, S extends SessionState>(
             BiFunction<List<TimedEvent<V>>, SavedLines, Optional<S>> replay, Function<S, List<SaidLine>> unsaved) {}
 
     private SessionEventLog log() {
-        return journal.sessionEvents(format.entries());
+        return new SessionEventLog(journal, format.entries());
     }
 
     public String address(SubmissionId id) {
@@ -136,7 +137,8 @@ public record SessionStore<V, S extends SessionState>(
     }
 
     private SavedLines savedLines(SubmissionId id) {
-        return journal.savedLines().all(conversation(id)).stream().reduce(SavedLines.NONE, SavedLines::followedBy);
+        return journal.results(RoundEntries.LINES).all(conversation(id)).stream()
+                .reduce(SavedLines.NONE, SavedLines::followedBy);
     }
 
     /// A finished session is marked as complete, so that no later version adds to it. The entry gets the session's
@@ -144,7 +146,7 @@ public record SessionStore<V, S extends SessionState>(
     private void saveLines(StoredSession stored, int events, S state, Narration<V, S> narration) {
         List<SaidLine> lines = narration.unsaved().apply(state);
         if (!lines.isEmpty() || (state.isOver() && savedLines(stored.id()).events() < events)) {
-            journal.savedLines()
+            journal.results(RoundEntries.LINES)
                     .keep(
                             conversation(stored.id()),
                             new SavedLines(events, lines),
@@ -208,13 +210,14 @@ public record SessionStore<V, S extends SessionState>(
                     ? PracticeEntry.rated(exercise, result.rating(), result.spent(), result.ended())
                     : PracticeEntry.scored(
                             exercise, session.id(), result.rating(), result.reason(), result.spent(), result.ended());
-            journal.done().add(entry);
+            new PracticeEntryLog(journal).add(entry);
         }
     }
 
     /// The stored score. A session from an older version gets its score here, once.
     SessionScore score(Session<V, S> session) {
-        List<SessionScore> stored = journal.sessionScores().all(session.id().text());
+        List<SessionScore> stored =
+                journal.results(RoundEntries.SESSION_SCORE).all(session.id().text());
         if (!stored.isEmpty()) {
             return stored.getFirst();
         }
@@ -227,13 +230,16 @@ public record SessionStore<V, S extends SessionState>(
         for (StoredSession stored : log().latest(Integer.MAX_VALUE)) {
             boolean lacksLines =
                     format.narration().isPresent() && savedLines(stored.id()).equals(SavedLines.NONE);
-            if (lacksLines || journal.sessionScores().all(stored.id().text()).isEmpty()) {
+            if (lacksLines
+                    || journal.results(RoundEntries.SESSION_SCORE)
+                            .all(stored.id().text())
+                            .isEmpty()) {
                 replay(stored).filter(session -> session.state().isMeasured()).ifPresent(this::score);
             }
         }
     }
 
     private SessionScore keep(SubmissionId id, SessionScore score) {
-        return journal.sessionScores().keep(id.text(), score, _ -> true, clock.instant());
+        return journal.results(RoundEntries.SESSION_SCORE).keep(id.text(), score, _ -> true, clock.instant());
     }
 }

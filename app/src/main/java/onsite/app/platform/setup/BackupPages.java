@@ -4,7 +4,7 @@ import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import io.javalin.http.HttpStatus;
 import onsite.app.platform.context.AppContext;
-import onsite.app.platform.store.BackupService;
+import onsite.app.platform.store.database.BackupService;
 import onsite.app.platform.web.RouteAccess;
 import onsite.app.platform.web.Routes;
 

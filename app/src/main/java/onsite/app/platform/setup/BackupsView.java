@@ -3,7 +3,7 @@ package onsite.app.platform.setup;
 import java.nio.file.Path;
 import java.time.ZonedDateTime;
 import java.util.List;
-import onsite.app.platform.store.BackupService;
+import onsite.app.platform.store.database.BackupService;
 import onsite.app.platform.web.FormattedTime;
 import onsite.exercise.text.HumanFormat;
 

@@ -6,9 +6,9 @@ import java.nio.file.Path;
 import onsite.app.platform.command.CommandContext;
 import onsite.app.platform.rounds.ImportedRoundValidator;
 import onsite.app.platform.store.DiskFullException;
-import onsite.app.platform.store.ExportArchive;
-import onsite.app.platform.store.ReadOnlyStoreOpener;
 import onsite.app.platform.store.Store;
+import onsite.app.platform.store.database.ReadOnlyStoreOpener;
+import onsite.app.platform.store.export.ExportArchive;
 import onsite.app.platform.terminal.AtomicFile;
 import onsite.app.platform.terminal.BadInputException;
 import onsite.exercise.text.HumanFormat;
@@ -32,7 +32,7 @@ public final class ExportCommand implements Runnable {
         try (ReadOnlyStoreOpener readable = ReadOnlyStoreOpener.ofDatabase(database)) {
             readable.losses().ifPresent(losses -> RecoverCommand.print(database, losses, context.err()));
             Store store = readable.store();
-            var archive = new ExportArchive(store, store.journal(), ImportedRoundValidator::complaint);
+            var archive = new ExportArchive(store, store.journal(), ImportedRoundValidator::check);
             if (target.equals("-")) {
                 PrintStream out = context.out();
                 report(archive.write(out, context.now()));

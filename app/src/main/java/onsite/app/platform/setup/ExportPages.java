@@ -12,8 +12,8 @@ import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.PerPersonCache;
 import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.rounds.ImportedRoundValidator;
-import onsite.app.platform.store.ExportArchive;
 import onsite.app.platform.store.TemporaryFiles;
+import onsite.app.platform.store.export.ExportArchive;
 import onsite.app.platform.web.RequestIdentity;
 import onsite.app.platform.web.Routes;
 
@@ -48,7 +48,7 @@ public final class ExportPages implements Routes {
     }
 
     private void send(Context context) {
-        var archive = new ExportArchive(app.store(), app.user(context).journal(), ImportedRoundValidator::complaint);
+        var archive = new ExportArchive(app.store(), app.user(context).journal(), ImportedRoundValidator::check);
         context.contentType("application/json")
                 .header("Content-Disposition", "attachment; filename=onsite-export.json");
         try {

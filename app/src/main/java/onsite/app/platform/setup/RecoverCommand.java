@@ -6,9 +6,9 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import onsite.app.platform.command.CommandContext;
-import onsite.app.platform.store.BackupService;
-import onsite.app.platform.store.DataLossReport;
-import onsite.app.platform.store.DatabaseRecovery;
+import onsite.app.platform.store.database.BackupService;
+import onsite.app.platform.store.database.DataLossReport;
+import onsite.app.platform.store.database.DatabaseRecovery;
 import onsite.exercise.text.HumanFormat;
 import picocli.CommandLine.Command;
 

@@ -11,21 +11,24 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
+import onsite.app.platform.cards.CardAllowance;
+import onsite.app.platform.cards.CardStore;
 import onsite.app.platform.command.CommandContext;
 import onsite.app.platform.rounds.ImportedRoundValidator;
-import onsite.app.platform.store.BackupService;
-import onsite.app.platform.store.CardAllowance;
+import onsite.app.platform.schedule.ApplicationStore;
 import onsite.app.platform.store.DataFolder;
 import onsite.app.platform.store.DiskFullException;
-import onsite.app.platform.store.ExportArchive;
-import onsite.app.platform.store.ImportResult;
 import onsite.app.platform.store.Journal;
 import onsite.app.platform.store.JournalEntries;
 import onsite.app.platform.store.JournalEntry;
 import onsite.app.platform.store.JournalEntryKind;
-import onsite.app.platform.store.ReadOnlyStoreOpener;
+import onsite.app.platform.store.LinkedKind;
 import onsite.app.platform.store.Store;
 import onsite.app.platform.store.TemporaryFiles;
+import onsite.app.platform.store.database.BackupService;
+import onsite.app.platform.store.database.ReadOnlyStoreOpener;
+import onsite.app.platform.store.export.ExportArchive;
+import onsite.app.platform.store.export.ImportResult;
 import onsite.app.platform.terminal.BadInputException;
 import onsite.app.platform.terminal.ExitCode;
 import onsite.exercise.text.HumanFormat;
@@ -38,17 +41,17 @@ import picocli.CommandLine.Parameters;
 public final class RestoreCommand implements Callable<Integer> {
     /// The kinds whose entries a restore undeletes one by one. Applications and cards have their own rules.
     /// Transcripts, and whatever else was erased, stay erased.
-    private static final List<JournalEntryKind<?>> DELETABLE = List.of(
-            JournalEntryKind.STORY,
-            JournalEntryKind.OFFER,
-            JournalEntryKind.DATA_POINT,
-            JournalEntryKind.OWN_EXERCISE,
-            JournalEntryKind.WIN,
-            JournalEntryKind.NOTE,
-            JournalEntryKind.PASTED_QUESTION,
-            JournalEntryKind.PASTED_PROBLEM,
-            JournalEntryKind.PASTED_DESIGN,
-            JournalEntryKind.OWN_LIST);
+    private static final List<LinkedKind> DELETABLE = List.of(
+            LinkedKind.STORY,
+            LinkedKind.OFFER,
+            LinkedKind.DATA_POINT,
+            LinkedKind.OWN_EXERCISE,
+            LinkedKind.WIN,
+            LinkedKind.NOTE,
+            LinkedKind.PASTED_QUESTION,
+            LinkedKind.PASTED_PROBLEM,
+            LinkedKind.PASTED_DESIGN,
+            LinkedKind.OWN_LIST);
 
     private final CommandContext context;
 
@@ -74,7 +77,9 @@ public final class RestoreCommand implements Callable<Integer> {
                 ImportResult imported = add(backup.store(), store, file);
                 Journal saved = backup.store().journal();
                 out.println(words(file, imported, undelete(saved, store.journal())));
-                if (!store.journal().cards().removedSince(saved.cards()).isEmpty()) {
+                if (!new CardStore(store.journal())
+                        .removedSince(new CardStore(saved))
+                        .isEmpty()) {
                     out.println("Some deleted cards didn't come back, because of " + CardAllowance.LIMIT + ".");
                 }
             }
@@ -105,10 +110,10 @@ public final class RestoreCommand implements Callable<Integer> {
         Path export = TemporaryFiles.file();
         try {
             try (OutputStream out = Files.newOutputStream(export)) {
-                new ExportArchive(from, from.journal(), ImportedRoundValidator::complaint).write(out, context.now());
+                new ExportArchive(from, from.journal(), ImportedRoundValidator::check).write(out, context.now());
             }
             try (InputStream in = Files.newInputStream(export)) {
-                return new ExportArchive(to, to.journal(), ImportedRoundValidator::complaint).read(in, name.toString());
+                return new ExportArchive(to, to.journal(), ImportedRoundValidator::check).read(in, name.toString());
             }
         } catch (IOException e) {
             throw DiskFullException.caused(e) ? new DiskFullException(export, e) : new UncheckedIOException(e);
@@ -119,10 +124,10 @@ public final class RestoreCommand implements Callable<Integer> {
 
     private int undelete(Journal backup, Journal journal) {
         int undeleted = journal.trash().undelete(backup.trash(), context.now())
-                + journal.applications().undelete(backup.applications(), context.now())
-                + journal.cards().undelete(backup.cards(), context.now());
-        for (JournalEntryKind<?> kind : DELETABLE) {
-            undeleted += undelete(kind, backup, journal);
+                + new ApplicationStore(journal).undelete(new ApplicationStore(backup), context.now())
+                + new CardStore(journal).undelete(new CardStore(backup), context.now());
+        for (LinkedKind kind : DELETABLE) {
+            undeleted += undelete(JournalEntryKind.named(kind.word()), backup, journal);
         }
         return undeleted;
     }

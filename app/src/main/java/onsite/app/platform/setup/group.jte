@@ -1,4 +1,4 @@
-@import onsite.app.platform.store.Role
+@import onsite.app.platform.web.Role
 @import onsite.app.platform.setup.Version
 @param onsite.app.platform.web.PageLayout chrome
 @param onsite.app.platform.setup.SetupView.Page view

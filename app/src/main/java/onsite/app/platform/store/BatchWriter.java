@@ -3,14 +3,13 @@ package onsite.app.platform.store;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
-import onsite.app.platform.store.ImportEntryMerger.Row;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
 /// Writes many rows to a person's journal in one transaction, and prepares each statement only once.
-record BatchWriter(Handle handle, PersonId person, StatementCache statements) {
+public record BatchWriter(Handle handle, PersonId person, StatementCache statements) {
     /// Read the journal inside `changes`, so that nobody writes in between.
-    static <T> T write(Store store, PersonId person, Function<BatchWriter, T> changes) {
+    public static <T> T write(Store store, PersonId person, Function<BatchWriter, T> changes) {
         return store.write(person, handle -> {
             try (var statements = new StatementCache(handle)) {
                 return changes.apply(new BatchWriter(handle, person, statements));
@@ -19,21 +18,21 @@ record BatchWriter(Handle handle, PersonId person, StatementCache statements) {
     }
 
     /// Adds entries as they are.
-    static void insert(Store store, PersonId person, List<Row> rows) {
+    public static void insert(Store store, PersonId person, List<EntryRow> rows) {
         var _ = write(store, person, batch -> {
             rows.forEach(batch::insert);
             return rows;
         });
     }
 
-    void insert(Row row) {
+    public void insert(EntryRow row) {
         statements.run(
                 "insert into entries (person, kind, id, body, at) values (?, ?, ?, ?, ?)",
                 Arrays.<@Nullable Object>asList(person.n(), row.kind(), row.id(), row.body(), row.at()));
     }
 
     /// The number of the person's newest entry with this row's kind and id.
-    long numberOf(Row row) {
+    public long numberOf(EntryRow row) {
         String query = "select max(n) from entries where person = ? and kind = ? and id = ?";
         return handle.select(query, person.n(), row.kind(), row.id())
                 .mapTo(Long.class)
@@ -41,7 +40,7 @@ record BatchWriter(Handle handle, PersonId person, StatementCache statements) {
     }
 
     /// The number of anybody's newest entry. It separates the person's earlier entries from their later ones.
-    long newest() {
+    public long newest() {
         return handle.createQuery("select coalesce(max(n), 0) from entries")
                 .mapTo(Long.class)
                 .one();

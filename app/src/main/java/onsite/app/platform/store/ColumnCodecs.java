@@ -3,8 +3,10 @@ package onsite.app.platform.store;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import java.nio.charset.StandardCharsets;
 import java.sql.Types;
 import java.time.Instant;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,6 +18,7 @@ import java.util.stream.Stream;
 import onsite.app.platform.text.DisplaySanitizer;
 import onsite.app.platform.text.Json;
 import onsite.app.platform.text.RecordJson;
+import onsite.catalog.file.Sha256Builder;
 import onsite.exercise.ComplexityClass;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
@@ -28,12 +31,12 @@ import org.jdbi.v3.core.config.ConfigRegistry;
 import org.jspecify.annotations.Nullable;
 
 /// Converts structured values to and from columns: JSON, or a keyword.
-final class ColumnCodecs {
-    static final ObjectMapper JSON = Json.MAPPER;
+public final class ColumnCodecs {
+    public static final ObjectMapper JSON = Json.MAPPER;
 
     private ColumnCodecs() {}
 
-    static JsonNode json(String text) {
+    public static JsonNode json(String text) {
         try {
             return JSON.readTree(text);
         } catch (JsonProcessingException e) {
@@ -54,7 +57,7 @@ final class ColumnCodecs {
     }
 
     /// Ids are text, and times are milliseconds since 1970.
-    static Jdbi register(Jdbi jdbi) {
+    public static Jdbi register(Jdbi jdbi) {
         text(jdbi, SubmissionId.class, SubmissionId::new, SubmissionId::text);
         text(jdbi, ExerciseId.class, ExerciseId::of, ExerciseId::text);
         jdbi.registerColumnMapper(Instant.class, (row, place, _) -> RecordJson.time(row.getLong(place)));
@@ -129,5 +132,10 @@ final class ColumnCodecs {
 
     private static List<String> readInputs(String text) {
         return json(text).valueStream().map(JsonNode::asText).toList();
+    }
+
+    /// How a secret is stored, so that nobody can look it up.
+    public static String hash(String secret) {
+        return HexFormat.of().formatHex(Sha256Builder.newDigest().digest(secret.getBytes(StandardCharsets.UTF_8)));
     }
 }

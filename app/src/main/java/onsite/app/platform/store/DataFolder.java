@@ -83,7 +83,7 @@ public record DataFolder(Path directory) {
     }
 
     /// Creates an empty file that only its owner can read, unless it exists.
-    static void createPrivate(Path file) {
+    public static void createPrivate(Path file) {
         try {
             if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
                 Files.createFile(file, PosixFilePermissions.asFileAttribute(FILE));

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.stream.Stream;
+import onsite.app.platform.store.database.SqliteBackend;
 
 /// Onsite couldn't save anything because the disk is full or the user's quota is used up.
 public final class DiskFullException extends StoreException {

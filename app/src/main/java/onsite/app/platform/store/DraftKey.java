@@ -1,6 +1,7 @@
 package onsite.app.platform.store;
 
 import java.util.Locale;
+import onsite.app.platform.store.erasure.Erasure;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
 import onsite.exercise.Slug;
@@ -50,7 +51,7 @@ public sealed interface DraftKey {
     ///
     /// @param place such as `form/story.ID` or `design/ID/api`
     record OfText(String place) implements DraftKey {
-        static final String LANGUAGE_ID = "text";
+        public static final String LANGUAGE_ID = "text";
 
         public OfText {
             if (!place.matches("[a-z]+/[\\w.:/-]{1,200}")) {

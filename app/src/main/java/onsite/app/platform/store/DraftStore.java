@@ -10,6 +10,7 @@ import onsite.app.platform.store.Draft.Earlier;
 import onsite.app.platform.store.Draft.Origin;
 import onsite.app.platform.store.Draft.Saved;
 import onsite.app.platform.store.Draft.Text;
+import onsite.app.platform.store.erasure.ErasureFilter;
 import onsite.exercise.Submission;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.result.RowView;
@@ -159,7 +160,7 @@ public final class DraftStore {
     }
 
     /// @param prefix of the drafts' places, without `%` and `_`
-    void deleteEarlier(String prefix) {
+    public void deleteEarlier(String prefix) {
         String delete = "delete from drafts where person = ? and place like ? and version is null";
         store.update(person, delete, person.n(), prefix + "%");
     }
@@ -188,7 +189,7 @@ public final class DraftStore {
     }
 
     /// @throws RuntimeException if the row isn't a valid draft
-    static void check(RowView row) {
+    public static void check(RowView row) {
         editor(row);
         String source = text(row).source();
         if (source.getBytes(StandardCharsets.UTF_8).length > Submission.SOURCE_BYTES_MAX) {
@@ -270,7 +271,7 @@ public final class DraftStore {
     /// Imports the drafts from another database, oldest edit first.
     ///
     /// @return how many added a new text
-    int copy(DraftStore from) {
+    public int copy(DraftStore from) {
         ErasureFilter erased = store.journal(person).erasures().filter();
         return (int) from.all().stream()
                 .filter(draft -> !isErased(erased, draft.editor(), draft.at()))
@@ -292,7 +293,7 @@ public final class DraftStore {
     }
 
     /// The number that [#copy(DraftStore)] would return.
-    int countNew(DraftStore from) {
+    public int countNew(DraftStore from) {
         ErasureFilter erased = store.journal(person).erasures().filter();
         return (int) from.all().stream()
                 .filter(draft -> !isErased(erased, draft.editor(), draft.at()) && isNew(draft, from))

@@ -14,6 +14,8 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import onsite.app.platform.store.erasure.Erasure;
+import onsite.app.platform.store.export.MergeUndo;
 import onsite.app.platform.text.RecordJson;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.Query;
@@ -40,12 +42,12 @@ public final class JournalEntries<T> {
         this.kind = kind;
     }
 
-    PersonId person() {
+    public PersonId person() {
         return person;
     }
 
     /// @param body empty for a tombstone
-    record Row<T>(String id, Optional<T> body, Instant at) {}
+    public record Row<T>(String id, Optional<T> body, Instant at) {}
 
     /// The entries that weren't removed, in the order in which they were first added. Cached until a row is added.
     public List<JournalEntry<T>> current() {
@@ -55,7 +57,7 @@ public final class JournalEntries<T> {
     /// The current entries whose ids begin with a prefix. Parses no other rows.
     ///
     /// @param prefix without `%` and `_`
-    List<JournalEntry<T>> current(String prefix) {
+    public List<JournalEntry<T>> current(String prefix) {
         return current(rows("and id like :ids " + IN_ORDER, Map.of("ids", prefix + "%")));
     }
 
@@ -67,7 +69,7 @@ public final class JournalEntries<T> {
     ///
     /// @param name the cache key within this kind
     public <R> R cached(Object name, Supplier<R> compute) {
-        return store.cache().get(person, List.of(kind, name), this::newest, compute);
+        return store.cache().get(person, List.of(kind.word(), kind.type(), name), this::newest, compute);
     }
 
     /// Also finds removed entries.
@@ -120,14 +122,14 @@ public final class JournalEntries<T> {
         return rows("and id = :id " + IN_ORDER, Map.of("id", id));
     }
 
-    List<Row<T>> rows(String condition, Map<String, ?> values) {
+    public List<Row<T>> rows(String condition, Map<String, ?> values) {
         List<Row<T>> rows = new ArrayList<>();
         each(condition, values, rows::add);
         return rows;
     }
 
     /// Streams the matching rows one at a time.
-    void each(String condition, Map<String, ?> values, Consumer<Row<T>> taker) {
+    public void each(String condition, Map<String, ?> values, Consumer<Row<T>> taker) {
         store.read(handle -> {
             LenientRowReader.each(query(handle, condition, values), this::row, taker);
             return true;
@@ -135,7 +137,7 @@ public final class JournalEntries<T> {
     }
 
     /// Stops at the first row that matches.
-    Optional<Row<T>> first(String condition, Map<String, ?> values, Predicate<Row<T>> suits) {
+    public Optional<Row<T>> first(String condition, Map<String, ?> values, Predicate<Row<T>> suits) {
         return store.read(handle -> {
             try (Stream<Row<T>> rows = LenientRowReader.stream(query(handle, condition, values), this::row)) {
                 return rows.filter(suits).findFirst();
@@ -167,9 +169,8 @@ public final class JournalEntries<T> {
         return store.cache()
                 .stamp(
                         person,
-                        kind,
-                        () -> store.number(
-                                query, person.n(), kind.word(), person.n(), JournalEntryKind.ERASURE.word()));
+                        List.of(kind.word()),
+                        () -> store.number(query, person.n(), kind.word(), person.n(), Erasure.KIND.word()));
     }
 
     /// The number of rows. Unlike [#newest], it survives a move to another computer.
@@ -209,7 +210,7 @@ public final class JournalEntries<T> {
         List<T> added = new ArrayList<>();
         bodies.forEach((id, body) -> {
             if (used.add(id)) {
-                batch.insert(new ImportEntryMerger.Row(kind.word(), id, kind.write(body), at.toEpochMilli()));
+                batch.insert(new EntryRow(kind.word(), id, kind.write(body), at.toEpochMilli()));
                 added.add(body);
             }
         });
@@ -250,8 +251,7 @@ public final class JournalEntries<T> {
         String insert = "insert into entries (person, kind, id, body, at) values (?, ?, ?, ?, ?)";
         return store.callInTransaction(person, () -> {
             long next = Math.max(
-                    store.number(
-                            earliest, person.n(), kind.word(), id, person.n(), JournalEntryKind.ERASURE.word(), marker),
+                    store.number(earliest, person.n(), kind.word(), id, person.n(), Erasure.KIND.word(), marker),
                     now.toEpochMilli());
             long at = Math.min(next, RecordJson.TIME_END.toEpochMilli() - 1);
             store.update(

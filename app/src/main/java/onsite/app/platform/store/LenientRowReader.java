@@ -16,17 +16,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Maps query rows to records. Skips damaged rows, so that one of them can't fail the whole query.
-final class LenientRowReader {
+public final class LenientRowReader {
     private static final Logger log = LoggerFactory.getLogger(LenientRowReader.class);
 
     private LenientRowReader() {}
 
-    static <T> List<T> list(Query query, Function<RowView, T> reader) {
+    public static <T> List<T> list(Query query, Function<RowView, T> reader) {
         return list(query, reader, Integer.MAX_VALUE);
     }
 
     /// The first readable rows.
-    static <T> List<T> list(Query query, Function<RowView, T> reader, int limit) {
+    public static <T> List<T> list(Query query, Function<RowView, T> reader, int limit) {
         try (Stream<Optional<T>> rows = query.map((RowView row) -> read(() -> reader.apply(row))).stream()) {
             return rows.flatMap(Optional::stream).limit(limit).toList();
         }
@@ -36,12 +36,12 @@ final class LenientRowReader {
         return list(query, reader, 1).stream().findFirst();
     }
 
-    interface Reader<T> {
+    public interface Reader<T> {
         T read(ResultSet row) throws SQLException;
     }
 
     /// Streams the records one at a time.
-    static <T> void each(Query query, Reader<T> reader, Consumer<T> taker) {
+    public static <T> void each(Query query, Reader<T> reader, Consumer<T> taker) {
         try (Stream<T> rows = stream(query, reader)) {
             rows.forEach(taker);
         }

@@ -9,7 +9,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /// Caches each person's query results until the next commit. Thread-safe.
-final class QueryCache {
+public final class QueryCache {
     private final Supplier<OptionalLong> commits;
     private final BooleanSupplier isWriting;
     private final ScopedValue<KnownStamps> known = ScopedValue.newInstance();
@@ -26,7 +26,7 @@ final class QueryCache {
     /// Runs a cheap query whose value changes whenever some other result may.
     ///
     /// @param name the cache key
-    long stamp(PersonId person, Object name, LongSupplier query) {
+    public long stamp(PersonId person, Object name, LongSupplier query) {
         if (known.isBound() && commits.get().isEmpty() && !isWriting.getAsBoolean()) {
             return known.get().get(List.of(person, name), query);
         }
@@ -51,7 +51,7 @@ final class QueryCache {
     /// @param name the cache key; the same key always goes with the same type
     /// @param stamp a cheap query whose value changes whenever the result may
     @SuppressWarnings("unchecked")
-    <T> T get(PersonId person, Object name, Supplier<Object> stamp, Supplier<T> query) {
+    public <T> T get(PersonId person, Object name, Supplier<Object> stamp, Supplier<T> query) {
         if (isWriting.getAsBoolean()) {
             return query.get();
         }

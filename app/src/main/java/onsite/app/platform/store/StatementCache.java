@@ -12,17 +12,17 @@ import org.jspecify.annotations.Nullable;
 
 /// Prepares each statement once, for writing many rows. Through jdbi, preparing a statement takes
 /// longer than running it.
-final class StatementCache implements AutoCloseable {
+public final class StatementCache implements AutoCloseable {
     private final Connection connection;
     private final Map<String, PreparedStatement> prepared = new HashMap<>();
 
-    StatementCache(Handle handle) {
+    public StatementCache(Handle handle) {
         this.connection = handle.getConnection();
     }
 
     /// @return the number of rows that it changed
     /// @throws UnableToExecuteStatementException with the database's error as its cause
-    int run(String sql, List<? extends @Nullable Object> values) {
+    public int run(String sql, List<? extends @Nullable Object> values) {
         try {
             PreparedStatement statement = prepared.get(sql);
             if (statement == null) {

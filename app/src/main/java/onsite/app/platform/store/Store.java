@@ -13,6 +13,19 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
+import onsite.app.platform.store.database.BackupService;
+import onsite.app.platform.store.database.DatabaseCircuitBreaker;
+import onsite.app.platform.store.database.DatabaseDialect;
+import onsite.app.platform.store.database.DatabaseFileMonitor;
+import onsite.app.platform.store.database.DatabasePubSub;
+import onsite.app.platform.store.database.DatabaseUrl;
+import onsite.app.platform.store.database.PostgreSqlBackend;
+import onsite.app.platform.store.database.SqliteBackend;
+import onsite.app.platform.store.database.StoreConnector;
+import onsite.app.platform.store.database.WriteLocks;
+import onsite.app.platform.store.erasure.ErasureFinisher;
+import onsite.app.platform.store.erasure.Trash;
+import onsite.app.platform.store.export.PathRedactor;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 import org.jdbi.v3.core.JdbiException;
@@ -44,7 +57,7 @@ public final class Store implements AutoCloseable {
     private final AtomicLong writingNanos = new AtomicLong();
     private final AtomicLong waitingNanos = new AtomicLong();
 
-    Store(DatabaseDialect dialect, HikariDataSource source, Optional<DatabaseFileMonitor> file) {
+    public Store(DatabaseDialect dialect, HikariDataSource source, Optional<DatabaseFileMonitor> file) {
         this.dialect = dialect;
         this.source = source;
         this.jdbi = ColumnCodecs.register(Jdbi.create(source));
@@ -71,7 +84,7 @@ public final class Store implements AutoCloseable {
     }
 
     /// @param patience how long to wait while another program writes
-    static Store open(Path file, Duration patience) {
+    public static Store open(Path file, Duration patience) {
         return StoreConnector.open(new SqliteBackend(file, patience));
     }
 
@@ -120,12 +133,12 @@ public final class Store implements AutoCloseable {
         }
     }
 
-    interface Upkeep {
+    public interface Upkeep {
         void run(Connection connection) throws SQLException;
     }
 
     /// Runs SQLite's statements that can't be part of a transaction.
-    void withoutWriters(Upkeep upkeep) {
+    public void withoutWriters(Upkeep upkeep) {
         var _ = locks.callLocked(GroupScope.EVERYTHING, () -> {
             try (Connection connection = source.getConnection()) {
                 upkeep.run(connection);
@@ -149,26 +162,26 @@ public final class Store implements AutoCloseable {
     }
 
     /// Finds out in the background whether a group's database is down.
-    void suspectOutage() {
+    public void suspectOutage() {
         outage.ifPresent(DatabaseCircuitBreaker::suspect);
     }
 
     /// Whether it's PostgreSQL.
-    boolean isShared() {
+    public boolean isShared() {
         return dialect instanceof PostgreSqlBackend;
     }
 
-    DataSource source() {
+    public DataSource source() {
         return source;
     }
 
-    boolean isEmpty() {
+    public boolean isEmpty() {
         String query =
                 "select 1 from entries union all select 1 from submissions union all select 1 from drafts limit 1";
         return value(Integer.class, query).isEmpty();
     }
 
-    QueryCache cache() {
+    public QueryCache cache() {
         return cache;
     }
 
@@ -178,11 +191,11 @@ public final class Store implements AutoCloseable {
         return cache.reusingStamps(work);
     }
 
-    SerialTaskRunner imports() {
+    public SerialTaskRunner imports() {
         return imports;
     }
 
-    SerialTaskRunner exports() {
+    public SerialTaskRunner exports() {
         return exports;
     }
 
@@ -230,23 +243,11 @@ public final class Store implements AutoCloseable {
                 (row, _) -> new PersonId(row.getLong(1)));
     }
 
-    public MemberStore members() {
-        return new MemberStore(this);
-    }
-
-    public LoginRateLimiter loginRateLimiter() {
-        return new LoginRateLimiter(this);
-    }
-
-    public AuthTokenStore authTokens() {
-        return new AuthTokenStore(this);
-    }
-
     /// Finds the owner of an interview session or link.
     public Optional<PersonId> owner(SessionId session) {
         String query = "select p.n from people p where exists (select 1 from entries e"
                 + " where e.person = p.n and e.kind = ? and e.id = ?) and p.n not in " + Trash.BINS + " limit 1";
-        return value(Long.class, query, JournalEntryKind.SESSION.word(), session.text())
+        return value(Long.class, query, LinkedKind.SESSION.word(), session.text())
                 .map(PersonId::new);
     }
 
@@ -255,43 +256,34 @@ public final class Store implements AutoCloseable {
         return new SubmissionLog(this);
     }
 
-    /// A group's queue.
-    public JudgeJobQueue jobs() {
-        return new JudgeJobQueue(this);
-    }
-
-    public ServerHeartbeatRegistry machines() {
-        return new ServerHeartbeatRegistry(this);
-    }
-
     /// Maps every row of a query. Like the next methods, it takes a value for each `?`.
-    <T> List<T> list(String query, RowMapper<T> mapper, Object... values) {
+    public <T> List<T> list(String query, RowMapper<T> mapper, Object... values) {
         return read(handle -> handle.select(query, values).map(mapper).list());
     }
 
     /// Runs a query for one column of at most one row.
-    <T> Optional<T> value(Class<T> type, String query, Object... values) {
+    public <T> Optional<T> value(Class<T> type, String query, Object... values) {
         return read(handle -> handle.select(query, values).mapTo(type).findOne());
     }
 
     /// Runs a query that always has a result, such as a count.
-    long number(String query, Object... values) {
+    public long number(String query, Object... values) {
         return value(Long.class, query, values).orElseThrow();
     }
 
     /// Runs one statement in the caller's transaction. Without one, it excludes every other writer.
     ///
     /// @return the number of rows that it changed
-    int update(String statement, @Nullable Object... values) {
+    public int update(String statement, @Nullable Object... values) {
         return update(currentScope().orElse(GroupScope.EVERYTHING), statement, values);
     }
 
     /// Runs one statement, as [#write] does.
-    int update(WriteScope scope, String statement, @Nullable Object... values) {
+    public int update(WriteScope scope, String statement, @Nullable Object... values) {
         return write(scope, handle -> handle.execute(statement, values));
     }
 
-    <T> T read(Function<Handle, T> query) {
+    public <T> T read(Function<Handle, T> query) {
         queries.incrementAndGet();
         cache.expireStamps();
         outage.ifPresent(DatabaseCircuitBreaker::check);
@@ -303,7 +295,7 @@ public final class Store implements AutoCloseable {
     }
 
     /// Runs queries on one snapshot of the database, unaffected by later writes.
-    <T> T snapshot(Function<Handle, T> queries) {
+    public <T> T snapshot(Function<Handle, T> queries) {
         cache.expireStamps();
         outage.ifPresent(DatabaseCircuitBreaker::check);
         try {
@@ -319,7 +311,7 @@ public final class Store implements AutoCloseable {
     /// @throws StoreBusyException if another writer holds the lock for too long
     /// @throws StoreUnusableException as [#check] does
     /// @throws IllegalStateException inside a transaction of another scope, which could deadlock
-    <T> T write(WriteScope scope, Function<Handle, T> change) {
+    public <T> T write(WriteScope scope, Function<Handle, T> change) {
         cache.expireStamps();
         try {
             Optional<WriteScope> outer = currentScope();
@@ -376,7 +368,7 @@ public final class Store implements AutoCloseable {
     }
 
     /// Translates a failure caused by an outage, corruption, a lock timeout or a full disk.
-    RuntimeException explained(RuntimeException e) {
+    public RuntimeException explained(RuntimeException e) {
         if (outage.isPresent() && PostgreSqlBackend.isDown(e)) {
             suspectOutage();
             return new DatabaseDownException(e);
@@ -397,7 +389,7 @@ public final class Store implements AutoCloseable {
         source.close();
     }
 
-    PathRedactor paths() {
+    public PathRedactor paths() {
         return new PathRedactor(dialect.place().resolveSibling(""));
     }
 }

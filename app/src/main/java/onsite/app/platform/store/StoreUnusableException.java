@@ -9,7 +9,7 @@ public final class StoreUnusableException extends StoreException {
         super(sentence, cause);
     }
 
-    static StoreUnusableException damaged(Path database, @Nullable Throwable cause) {
+    public static StoreUnusableException damaged(Path database, @Nullable Throwable cause) {
         return new StoreUnusableException(
                 database
                         + " can't be used: it's damaged. Run ./onsite recover to rescue everything"
@@ -18,14 +18,14 @@ public final class StoreUnusableException extends StoreException {
     }
 
     /// @param sign the evidence, such as `its tables have version 300`
-    static StoreUnusableException newer(Path database, String sign) {
+    public static StoreUnusableException newer(Path database, String sign) {
         return new StoreUnusableException(
                 "%s comes from a newer version of Onsite (%s), so this version leaves it alone. Update Onsite to use it."
                         .formatted(database, sign),
                 null);
     }
 
-    static StoreUnusableException deleted(Path database) {
+    public static StoreUnusableException deleted(Path database) {
         return new StoreUnusableException(
                 database
                         + " was deleted or moved while Onsite was running, so nothing can be saved."
@@ -34,7 +34,7 @@ public final class StoreUnusableException extends StoreException {
                 null);
     }
 
-    static StoreUnusableException replaced(Path database) {
+    public static StoreUnusableException replaced(Path database) {
         return new StoreUnusableException(
                 database
                         + " was replaced while Onsite was running, so nothing can be saved. Restart"

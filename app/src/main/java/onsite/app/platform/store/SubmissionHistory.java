@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import onsite.app.platform.store.export.ImportLog;
+import onsite.app.platform.store.export.MergeUndo;
 import onsite.app.platform.text.RecordJson;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
@@ -62,8 +64,8 @@ public final class SubmissionHistory {
     public record Standing(ExerciseId exercise, Language language, int submissions, boolean solved, Instant lastAt) {}
 
     public List<Standing> standings() {
-        var retractions = store.journal(person).entries(JournalEntryKind.RETRACTION);
-        var undone = store.journal(person).entries(JournalEntryKind.UNDONE);
+        var retractions = store.journal(person).entries(ImportLog.RETRACTIONS);
+        var undone = store.journal(person).entries(MergeUndo.MARKS);
         return store.cache()
                 .get(
                         person,

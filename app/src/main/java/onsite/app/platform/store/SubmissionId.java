@@ -11,7 +11,7 @@ public record SubmissionId(String text) {
     private static final String DIGITS = "0123456789abcdefghjkmnpqrstvwxyz";
 
     /// Has letters that aren't in [#DIGITS], so no other id contains it.
-    static final String IMPORTED = "imported";
+    public static final String IMPORTED = "imported";
 
     public SubmissionId {
         if (!isId(text)) {
@@ -20,7 +20,7 @@ public record SubmissionId(String text) {
     }
 
     /// Avoids a regex, because startup calls this twice for every practice attempt ever made.
-    static boolean isId(String text) {
+    public static boolean isId(String text) {
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
             if ((c < '0' || c > '9') && (c < 'a' || c > 'z')) {

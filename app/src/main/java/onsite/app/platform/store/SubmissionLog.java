@@ -1,12 +1,15 @@
 package onsite.app.platform.store;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import onsite.app.platform.store.StoredSubmission.Judged;
+import onsite.app.platform.store.database.PostgreSqlBackend;
 import onsite.app.platform.text.JudgementJson;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Judgement;
@@ -93,8 +96,8 @@ public final class SubmissionLog {
     }
 
     /// A serialized judgement. Create it before the transaction, because serializing takes time.
-    record Written(Verdict verdict, String json, Instant at, boolean explained) {
-        static Written of(Judgement judgement, Instant at, boolean explained) {
+    public record Written(Verdict verdict, String json, Instant at, boolean explained) {
+        public static Written of(Judgement judgement, Instant at, boolean explained) {
             ExerciseId exercise = judgement.exercise();
             boolean hasHiddenTests = exercise.is(ExerciseId.PROBLEM) || exercise.is("levels");
             String json = JudgementJson.text(hasHiddenTests ? judgement.abridged() : judgement);
@@ -114,7 +117,7 @@ public final class SubmissionLog {
     }
 
     /// Parses the stored judgement only on a conflict, to see whether it's damaged.
-    void add(SubmissionId id, Written judgement) {
+    public void add(SubmissionId id, Written judgement) {
         store.inTransaction(scopeOf(id), () -> {
             if (insert(id, judgement) == 0
                     && find(id).flatMap(StoredSubmission::judged).isEmpty()) {
@@ -158,7 +161,10 @@ public final class SubmissionLog {
                         handle.select("select person, at from submissions where id = ?", id),
                         row -> new Sender(
                                 new PersonId(row.getColumn("person", Long.class)), row.getColumn("at", Instant.class))))
-                .filter(sender -> store.journal(sender.person()).sessions().hasSubmission(id, sender.at()))
+                .filter(sender -> store.journal(sender.person())
+                        .entries(LinkedKind.SESSION.json())
+                        .first("and at >= :at", Map.of("at", sender.at()), row -> isAbout(row, id))
+                        .isPresent())
                 .isPresent();
     }
 
@@ -184,7 +190,7 @@ public final class SubmissionLog {
         store.inTransaction(scopeOf(id), () -> {
             store.update("update submissions set owed = 0 where id = ?", id);
             if (store.isShared()) {
-                store.jobs().dropIfWaiting(id);
+                store.update("delete from jobs where task_instance = ? and not picked", id);
             }
         });
     }
@@ -238,7 +244,7 @@ public final class SubmissionLog {
                 judged(row, read));
     }
 
-    static Submission submitted(RowView row) {
+    public static Submission submitted(RowView row) {
         return new Submission(
                 row.getColumn("exercise", ExerciseId.class),
                 ColumnCodecs.language(row.getColumn("language", String.class)),
@@ -246,7 +252,7 @@ public final class SubmissionLog {
                 ColumnCodecs.readGrowth(row.getColumn("stated_time", String.class)));
     }
 
-    static TestScope scope(RowView row) {
+    public static TestScope scope(RowView row) {
         return ColumnCodecs.readScope(row.getColumn("scope", String.class), row.getColumn("inputs", String.class));
     }
 
@@ -265,5 +271,11 @@ public final class SubmissionLog {
             log.warn("submission {} has a damaged judgement: {}", row.getColumn("id", String.class), e.getMessage());
             return Optional.empty();
         }
+    }
+
+    private static boolean isAbout(JournalEntries.Row<JsonNode> event, SubmissionId id) {
+        return event.body()
+                .filter(json -> json.at("/body/submission").asText().equals(id.text()))
+                .isPresent();
     }
 }

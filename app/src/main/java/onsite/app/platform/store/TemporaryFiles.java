@@ -22,7 +22,7 @@ public final class TemporaryFiles {
         return Files.createTempFile(prefix(), ".tmp");
     }
 
-    static Path folder() throws IOException {
+    public static Path folder() throws IOException {
         return Files.createTempDirectory(prefix());
     }
 
@@ -31,7 +31,7 @@ public final class TemporaryFiles {
     }
 
     /// Deletes those whose process has ended.
-    static void deleteLeftovers() {
+    public static void deleteLeftovers() {
         Path folder = Path.of(System.getProperty("java.io.tmpdir"));
         try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, PREFIX + "*")) {
             for (Path file : files) {

@@ -13,10 +13,14 @@ import onsite.coach.memory.StudyDay;
 
 /// The time zones that a person has practiced in, so that travel doesn't change past days.
 public final class TimeZoneLog {
+    /// The time zone that the person was in from then on.
+    public static final JournalEntryKind<JournalEntryKind.Text> KIND =
+            JournalEntryKind.of("zone", JournalEntryKind.Text.class);
+
     private final JournalEntries<JournalEntryKind.Text> entries;
 
     TimeZoneLog(Journal journal) {
-        this.entries = journal.entries(JournalEntryKind.ZONE);
+        this.entries = journal.entries(KIND);
     }
 
     /// @param zones by the time of arrival

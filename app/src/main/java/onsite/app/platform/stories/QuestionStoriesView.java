@@ -3,7 +3,6 @@ package onsite.app.platform.stories;
 import java.util.List;
 import onsite.app.platform.store.Journal;
 import onsite.app.platform.store.JournalEntry;
-import onsite.app.platform.store.JournalEntryKind;
 import onsite.career.story.Story;
 import onsite.exercise.interview.Question;
 
@@ -13,7 +12,7 @@ import onsite.exercise.interview.Question;
 /// @param fitting stories that were written for the question or its theme
 public record QuestionStoriesView(String question, List<StoryFeedbackView> fitting, List<StoryFeedbackView> others) {
     public static QuestionStoriesView of(Question question, Journal journal) {
-        List<Story> all = journal.entries(JournalEntryKind.STORY).current().stream()
+        List<Story> all = journal.entries(StoryEntries.KIND).current().stream()
                 .map(JournalEntry::body)
                 .toList();
         return new QuestionStoriesView(

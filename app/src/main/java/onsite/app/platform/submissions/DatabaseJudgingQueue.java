@@ -15,17 +15,15 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.store.DatabaseDownException;
-import onsite.app.platform.store.DatabasePubSub;
-import onsite.app.platform.store.JudgeJobQueue;
-import onsite.app.platform.store.JudgeJobQueue.Job;
 import onsite.app.platform.store.PersonId;
-import onsite.app.platform.store.ServerHeartbeatRegistry;
-import onsite.app.platform.store.ServerHeartbeatRegistry.Machine;
 import onsite.app.platform.store.Store;
 import onsite.app.platform.store.StoreUnusableException;
 import onsite.app.platform.store.StoredSubmission;
 import onsite.app.platform.store.StoredSubmission.Judged;
 import onsite.app.platform.store.SubmissionId;
+import onsite.app.platform.store.database.DatabasePubSub;
+import onsite.app.platform.submissions.JudgeJobQueue.Job;
+import onsite.app.platform.submissions.ServerHeartbeatRegistry.Machine;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
 import onsite.exercise.Submission;
@@ -78,13 +76,13 @@ final class DatabaseJudgingQueue implements JudgingQueue {
     /// @param edition identifies this server's program and content
     DatabaseJudgingQueue(Store store, String edition, JudgingMetrics metrics, Clock clock) {
         this.store = store;
-        this.jobs = store.jobs();
+        this.jobs = new JudgeJobQueue(store);
         this.self = new Machine("server " + UUID.randomUUID(), edition, Set.of(), 0, 0, List.of());
         this.metrics = metrics;
         this.group = new QueueDepthMetrics(metrics.registry());
         this.clock = clock;
-        store.machines().heartbeat(self);
-        group.saw(List.of(), store.machines().living(), edition);
+        new ServerHeartbeatRegistry(store).heartbeat(self);
+        group.saw(List.of(), new ServerHeartbeatRegistry(store).living(), edition);
         DatabasePubSub signals = store.signals();
         listening = List.of(
                 signals.listen(JudgingNotifications.TOPIC, text -> later(() -> step(text)), () -> {}),
@@ -223,13 +221,13 @@ final class DatabaseJudgingQueue implements JudgingQueue {
     void look() {
         try {
             store.check();
-            store.machines().heartbeat(self);
+            new ServerHeartbeatRegistry(store).heartbeat(self);
         } catch (StoreUnusableException _) {
             // An outdated server falls silent, so that the new ones adopt its jobs.
         }
         Map<SubmissionId, Followed> before = Map.copyOf(followed);
         List<Job> all = jobs.all();
-        group.saw(all, store.machines().living(), self.edition());
+        group.saw(all, new ServerHeartbeatRegistry(store).living(), self.edition());
         Map<SubmissionId, Job> byId = all.stream().collect(Collectors.toMap(Job::id, Function.identity()));
         before.forEach((id, one) -> {
             Job job = byId.get(id);
@@ -296,6 +294,6 @@ final class DatabaseJudgingQueue implements JudgingQueue {
         listening.forEach(DatabasePubSub.SignalSubscription::close);
         thread.shutdownNow();
         followed.keySet().forEach(id -> end(id, new SubmissionEvent.Postponed()));
-        attempt(() -> store.machines().leave(self.name()));
+        attempt(() -> new ServerHeartbeatRegistry(store).leave(self.name()));
     }
 }

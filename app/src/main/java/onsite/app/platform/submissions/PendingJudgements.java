@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
-import onsite.app.platform.store.JudgingLocks;
 import onsite.app.platform.store.PersonId;
 import onsite.app.platform.store.StoredSubmission;
 import onsite.app.platform.store.SubmissionId;

@@ -5,8 +5,8 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
-import onsite.app.platform.store.JudgeJobQueue.Job;
-import onsite.app.platform.store.ServerHeartbeatRegistry.Machine;
+import onsite.app.platform.submissions.JudgeJobQueue.Job;
+import onsite.app.platform.submissions.ServerHeartbeatRegistry.Machine;
 
 /// Gauges that show whether a group needs another worker. Every server reports its last snapshot of the whole group, so
 /// a scrape never waits for the database.

@@ -12,7 +12,6 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import onsite.app.platform.refusal.RefusalException;
 import onsite.app.platform.refusal.Refusals;
-import onsite.app.platform.store.JudgingLocks;
 import onsite.app.platform.store.PersonId;
 import onsite.app.platform.store.Store;
 import onsite.app.platform.store.StoredSubmission;

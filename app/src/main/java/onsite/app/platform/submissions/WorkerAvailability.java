@@ -2,7 +2,7 @@ package onsite.app.platform.submissions;
 
 import java.util.List;
 import java.util.Optional;
-import onsite.app.platform.store.ServerHeartbeatRegistry.Machine;
+import onsite.app.platform.submissions.ServerHeartbeatRegistry.Machine;
 import onsite.exercise.Language;
 import onsite.exercise.text.HumanFormat;
 

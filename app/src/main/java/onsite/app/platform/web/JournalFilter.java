@@ -8,10 +8,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import onsite.app.platform.refusal.Refusals;
-import onsite.app.platform.store.ErasureLog;
-import onsite.app.platform.store.Member;
+import onsite.app.platform.store.DatabaseState;
 import onsite.app.platform.store.PersonId;
 import onsite.app.platform.store.Store;
+import onsite.app.platform.store.erasure.ErasureLog;
 
 /// Refuses a request from a page that belongs to another journal. `early.js` adds the [PageJournal#id] to every `fetch`
 /// and every form. A program sends none, and isn't checked. Add this after the routes that authenticate.
@@ -82,8 +82,7 @@ public record JournalFilter(Store store) implements Routes {
     }
 
     private PageJournal journalOf(RequestIdentity visitor) {
-        String owner =
-                visitor.member().map(Member::id).orElseGet(() -> store.members().databaseId());
+        String owner = visitor.member().map(Member::id).orElseGet(() -> new DatabaseState(store).databaseId());
         ErasureLog erasures = store.journal(visitor.member().map(Member::person).orElse(PersonId.LOCAL))
                 .erasures();
         String wipe = erasures.lastWipe().map(at -> "-" + at.toEpochMilli()).orElse("");

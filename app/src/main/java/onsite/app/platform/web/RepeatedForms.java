@@ -15,7 +15,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import onsite.app.platform.store.Member;
 import onsite.catalog.file.Sha256Builder;
 import org.jspecify.annotations.Nullable;
 

@@ -4,8 +4,6 @@ import io.javalin.http.Context;
 import java.util.Optional;
 import onsite.app.platform.refusal.RefusalException;
 import onsite.app.platform.refusal.RefusalReason;
-import onsite.app.platform.store.Member;
-import onsite.app.platform.store.Role;
 
 /// The identity behind a request. Templates get it from [PageLayout#visitor].
 ///

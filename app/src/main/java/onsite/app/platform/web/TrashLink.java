@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import onsite.app.platform.store.Erasable;
+import onsite.app.platform.store.erasure.Erasable;
 
 /// The addresses that delete, restore and erase one thing. Opening one asks, and posting to it acts.
 public final class TrashLink {

@@ -47,7 +47,7 @@ ${top}
     <a href="/mocks" aria-current="${Section.MOCK.current(chrome.section())}">${Icons.of("message-square-text")}Mock</a>
     <a href="/progress" aria-current="${Section.PROGRESS.current(chrome.section())}">${Icons.of("chart-column")}Progress</a>
     <a href="/applications" aria-current="${Section.JOBS.current(chrome.section())}">${Icons.of("briefcase")}Job search</a>
-    @if(chrome.visitor().is(onsite.app.platform.store.Role.TEACHER))<a href="/teaching" aria-current="${Section.TEACHING.current(chrome.section())}">${Icons.of("book-open")}Teaching</a>@endif
+    @if(chrome.visitor().is(onsite.app.platform.web.Role.TEACHER))<a href="/teaching" aria-current="${Section.TEACHING.current(chrome.section())}">${Icons.of("book-open")}Teaching</a>@endif
   </nav>
   <span class="space wide-only"></span>
   <form class="search" role="search" action="/search" id="search-form">

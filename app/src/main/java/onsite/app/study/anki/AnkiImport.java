@@ -18,11 +18,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import onsite.app.platform.cards.CardAllowance;
 import onsite.app.platform.cards.CardMarkup;
-import onsite.app.platform.store.CardAllowance;
-import onsite.app.platform.store.CustomCard;
+import onsite.app.platform.cards.CardPicture;
+import onsite.app.platform.cards.CardStore;
+import onsite.app.platform.cards.CustomCard;
 import onsite.app.platform.store.Journal;
-import onsite.app.platform.store.JournalEntryKind;
 import onsite.app.platform.store.TemporaryFiles;
 import onsite.app.platform.text.SizeLimit;
 import onsite.app.platform.text.TextFileDecoder;
@@ -233,13 +234,12 @@ public final class AnkiImport {
     /// @return what happened, in sentences
     public List<String> addTo(Journal journal, Instant now) {
         var plan = new CardImportPlan(journal, cards, media.pictures(), skipped);
-        plan.evicted().forEach(journal.cards()::erasePicture);
+        plan.evicted().forEach(new CardStore(journal)::erasePicture);
         if (!plan.pictures().isEmpty()) { // first, so that an interruption leaves no card without its pictures
-            journal.entries(JournalEntryKind.CARD_PICTURE).addMissing(plan.pictures(), now);
+            journal.entries(CardPicture.KIND).addMissing(plan.pictures(), now);
         }
-        int added = journal.entries(JournalEntryKind.OWN_CARD)
-                .addMissing(plan.cards(), now)
-                .size();
+        int added =
+                journal.entries(CustomCard.KIND).addMissing(plan.cards(), now).size();
         List<String> sentences = new ArrayList<>();
         sentences.add("Added " + HumanFormat.count(added, "card") + ".");
         int known = total - plan.skipped() - added;

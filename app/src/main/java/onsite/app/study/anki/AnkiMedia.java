@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
-import onsite.app.platform.store.CardPicture;
+import onsite.app.platform.cards.CardPicture;
 import onsite.app.platform.text.Json;
 import onsite.catalog.file.Sha256Builder;
 

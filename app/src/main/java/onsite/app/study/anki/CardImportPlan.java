@@ -11,13 +11,13 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import onsite.app.platform.cards.CardAllowance;
+import onsite.app.platform.cards.CardDeckState;
 import onsite.app.platform.cards.CardMarkup;
-import onsite.app.platform.store.CardAllowance;
-import onsite.app.platform.store.CardDeckState;
-import onsite.app.platform.store.CardPicture;
-import onsite.app.platform.store.CustomCard;
+import onsite.app.platform.cards.CardPicture;
+import onsite.app.platform.cards.CardStore;
+import onsite.app.platform.cards.CustomCard;
 import onsite.app.platform.store.Journal;
-import onsite.app.platform.store.JournalEntryKind;
 import onsite.exercise.text.HumanFormat;
 
 /// The cards and pictures of a file that are new to one person, and what's lost on the way.
@@ -58,15 +58,15 @@ final class CardImportPlan {
     CardImportPlan(Journal journal, List<ImportedCard> read, Map<String, CardPicture> offered, List<Skip> skipped) {
         this.skipped = new ArrayList<>(skipped);
         this.offered = offered;
-        this.stored = journal.cards().pictureNames();
-        this.allowance = journal.cards().allowance();
-        this.unused = journal.cards().unusedPictures();
-        this.bytesLeft = CardPicture.TOTAL_BYTES_MAX - journal.cards().pictureBytes() + unusedBytes();
-        Map<String, CustomCard> originals = journal.cards().originals();
+        this.stored = new CardStore(journal).pictureNames();
+        this.allowance = new CardStore(journal).allowance();
+        this.unused = new CardStore(journal).unusedPictures();
+        this.bytesLeft = CardPicture.TOTAL_BYTES_MAX - new CardStore(journal).pictureBytes() + unusedBytes();
+        Map<String, CustomCard> originals = new CardStore(journal).originals();
         Set<String> older = olderImports(originals);
-        Set<String> removed = Set.copyOf(journal.cards().decks(CardDeckState.Status.REMOVED));
+        Set<String> removed = Set.copyOf(new CardStore(journal).decks(CardDeckState.Status.REMOVED));
         Set<List<String>> there = new HashSet<>();
-        journal.entries(JournalEntryKind.OWN_CARD).current().forEach(entry -> there.add(sides(entry.body())));
+        journal.entries(CustomCard.KIND).current().forEach(entry -> there.add(sides(entry.body())));
         for (ImportedCard each : read) {
             boolean isOlder = !each.hasGuid() && !older.isEmpty() && older.contains(words(each.card()));
             boolean isNewText = there.add(sides(each.card()));

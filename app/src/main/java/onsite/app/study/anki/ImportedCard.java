@@ -5,7 +5,7 @@ import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import onsite.app.platform.store.CustomCard;
+import onsite.app.platform.cards.CustomCard;
 import onsite.app.platform.store.SubmissionId;
 import onsite.app.platform.text.TextLayout;
 

@@ -19,8 +19,9 @@ import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
-import onsite.app.platform.store.CardPicture;
+import onsite.app.platform.cards.CardPicture;
 import onsite.app.platform.store.TemporaryFiles;
+import onsite.app.platform.store.erasure.CardLinks;
 import onsite.catalog.file.TextResource;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
@@ -78,7 +79,7 @@ public final class AnkiPackageWriter {
     private static List<String> pictureNames(List<ExportedAnkiNote> notes) {
         return notes.stream()
                 .flatMap(note ->
-                        CardPicture.NAME.matcher(note.front() + note.back()).results())
+                        CardLinks.PICTURE.matcher(note.front() + note.back()).results())
                 .map(MatchResult::group)
                 .distinct()
                 .toList();

@@ -4,15 +4,15 @@ import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import io.javalin.http.HttpStatus;
 import java.util.List;
+import onsite.app.platform.cards.CardAllowance;
+import onsite.app.platform.cards.CardDeckState;
 import onsite.app.platform.cards.CardMarkup;
+import onsite.app.platform.cards.CardPicture;
+import onsite.app.platform.cards.CardStore;
 import onsite.app.platform.cards.CustomCardDeck;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.refusal.Refusals;
-import onsite.app.platform.store.CardAllowance;
-import onsite.app.platform.store.CardDeckState;
-import onsite.app.platform.store.CardPicture;
-import onsite.app.platform.store.CardStore;
 import onsite.app.platform.store.Journal;
 import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.PageLayout;
@@ -38,8 +38,8 @@ public record CardDeckPages(AppContext app) implements Routes {
     private static View view(Journal journal) {
         return new View(
                 CustomCardDeck.all(journal),
-                journal.cards().decks(CardDeckState.Status.PAUSED),
-                journal.cards().decks(CardDeckState.Status.REMOVED));
+                new CardStore(journal).decks(CardDeckState.Status.PAUSED),
+                new CardStore(journal).decks(CardDeckState.Status.REMOVED));
     }
 
     private void show(UserContext user, Context context) {
@@ -55,7 +55,7 @@ public record CardDeckPages(AppContext app) implements Routes {
         if (!hasCards && !(isAboutRemoval && view.removed().contains(name))) {
             throw Refusals.notFound("No such deck", "None of your decks has this name. It may have been removed.");
         }
-        CardStore cards = user.journal().cards();
+        CardStore cards = new CardStore(user.journal());
         switch (action) {
             case "pause" -> cards.setPaused(name, true, app.now());
             case "resume" -> cards.setPaused(name, false, app.now());
@@ -72,8 +72,7 @@ public record CardDeckPages(AppContext app) implements Routes {
 
     private static void picture(UserContext user, Context context) {
         String name = context.pathParam("name");
-        CardPicture picture = user.journal()
-                .cards()
+        CardPicture picture = new CardStore(user.journal())
                 .picture(name)
                 .orElseThrow(() -> Refusals.notFound("No such picture", "None of your cards has this picture."));
         // An SVG file that's opened in its own tab could otherwise run scripts.

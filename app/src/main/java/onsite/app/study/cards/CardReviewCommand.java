@@ -11,14 +11,14 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import onsite.app.platform.attempts.PracticeEntry;
+import onsite.app.platform.attempts.PracticeEntryLog;
 import onsite.app.platform.cards.CardMarkup;
 import onsite.app.platform.cards.CustomCardDeck;
 import onsite.app.platform.command.CommandContext;
 import onsite.app.platform.practice.DueCardQueue;
 import onsite.app.platform.practice.ExerciseReviewState;
 import onsite.app.platform.practice.PracticeHistory;
-import onsite.app.platform.store.PracticeEntry;
-import onsite.app.platform.store.PracticeEntryLog;
 import onsite.app.platform.store.Store;
 import onsite.app.platform.terminal.ExitCode;
 import onsite.app.platform.terminal.Terminal;
@@ -62,7 +62,8 @@ public final class CardReviewCommand implements Callable<Integer> {
         Decks decks = context.requireCards(all.decks());
         try (Store store = context.openStore()) {
             var history = context.practice(all, store.journal());
-            new Round(store.journal().done(), CustomCardDeck.with(decks, store.journal()), history).run();
+            new Round(new PracticeEntryLog(store.journal()), CustomCardDeck.with(decks, store.journal()), history)
+                    .run();
         }
         return ExitCode.DONE;
     }

@@ -6,6 +6,8 @@ import io.javalin.http.HttpStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import onsite.app.platform.attempts.PracticeEntry;
+import onsite.app.platform.attempts.PracticeEntryLog;
 import onsite.app.platform.cards.CardMarkup;
 import onsite.app.platform.cards.CustomCardDeck;
 import onsite.app.platform.context.AppContext;
@@ -15,7 +17,6 @@ import onsite.app.platform.practice.ExerciseReviewState;
 import onsite.app.platform.practice.PracticeSnapshot;
 import onsite.app.platform.practice.SelfRatingView;
 import onsite.app.platform.refusal.Refusals;
-import onsite.app.platform.store.PracticeEntry;
 import onsite.app.platform.text.DurationFormat;
 import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.Html;
@@ -145,16 +146,15 @@ public record CardReviewPages(AppContext app) implements Routes {
             long since = since(context.formParam("since"), now);
             long millis = Math.clamp(
                     now.toEpochMilli() - since, 0, Duration.ofMinutes(5).toMillis());
-            user.journal()
-                    .done()
+            new PracticeEntryLog(user.journal())
                     .add(PracticeEntry.rated(ExerciseId.card(card.id()), rating, Duration.ofMillis(millis), now));
         }
         context.redirect("/review", HttpStatus.SEE_OTHER);
     }
 
     private void undo(UserContext user, Context context) {
-        Optional<PracticeEntry> last = user.journal().done().lastCard(app.now());
-        last.ifPresent(done -> user.journal().done().takeBack(done, app.now()));
+        Optional<PracticeEntry> last = new PracticeEntryLog(user.journal()).lastCard(app.now());
+        last.ifPresent(done -> new PracticeEntryLog(user.journal()).takeBack(done, app.now()));
         String place = last.map(done -> done.exercise().slug())
                 .filter(id -> find(user, id).isPresent())
                 .map(id -> "/review?card=" + id.text())

@@ -6,6 +6,8 @@ import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.concurrent.Callable;
+import onsite.app.platform.attempts.PracticeEntryLog;
+import onsite.app.platform.cards.CardStore;
 import onsite.app.platform.command.CommandContext;
 import onsite.app.platform.store.Journal;
 import onsite.app.platform.store.Store;
@@ -58,13 +60,16 @@ public final class CardsExportCommand implements Callable<Integer> {
     private void export(Journal journal) {
         List<ExportedAnkiNote> notes = AnkiNoteConverter.of(choice.of(context, journal));
         AnkiHistoryExport history = AnkiHistoryExport.of(
-                journal.done(), new ReviewScheduler(SchedulerSettings.DEFAULT), ZoneId.systemDefault());
+                new PracticeEntryLog(journal), new ReviewScheduler(SchedulerSettings.DEFAULT), ZoneId.systemDefault());
         Path csv = target.csv;
         Path apkg = target.apkg;
         if (csv != null) {
             write(csv, out -> out.write(AnkiCsvWriter.write(notes).getBytes(StandardCharsets.UTF_8)));
         } else if (apkg != null) {
-            write(apkg, out -> AnkiPackageWriter.write(out, notes, history, context.now(), journal.cards()::picture));
+            write(
+                    apkg,
+                    out -> AnkiPackageWriter.write(
+                            out, notes, history, context.now(), new CardStore(journal)::picture));
         }
         context.err().println("Wrote " + notes.size() + " cards to " + (csv == null ? apkg : csv) + ".");
     }

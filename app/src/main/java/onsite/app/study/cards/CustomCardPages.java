@@ -7,17 +7,18 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import onsite.app.platform.attempts.PracticeEntryLog;
+import onsite.app.platform.cards.CardAllowance;
 import onsite.app.platform.cards.CardMarkup;
+import onsite.app.platform.cards.CardStore;
+import onsite.app.platform.cards.CustomCard;
 import onsite.app.platform.cards.CustomCardDeck;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.refusal.RefusalException;
 import onsite.app.platform.refusal.Refusals;
-import onsite.app.platform.store.CardAllowance;
-import onsite.app.platform.store.CustomCard;
 import onsite.app.platform.store.JournalEntries;
 import onsite.app.platform.store.JournalEntry;
-import onsite.app.platform.store.JournalEntryKind;
 import onsite.app.platform.store.SubmissionId;
 import onsite.app.platform.web.Form;
 import onsite.app.platform.web.FormParams;
@@ -76,7 +77,7 @@ public record CustomCardPages(AppContext app) implements Routes {
 
     private void restore(Context context) {
         JournalEntry<CustomCard> card = saved(context);
-        if (!app.user(context).journal().cards().fits(card.id(), card.body())) {
+        if (!new CardStore(app.user(context).journal()).fits(card.id(), card.body())) {
             throw Refusals.invalid("No room for this card", CardAllowance.REFUSAL);
         }
         cards(context).restore(card.id(), app.now());
@@ -92,7 +93,7 @@ public record CustomCardPages(AppContext app) implements Routes {
     }
 
     private JournalEntries<CustomCard> cards(Context context) {
-        return app.user(context).journal().entries(JournalEntryKind.OWN_CARD);
+        return app.user(context).journal().entries(CustomCard.KIND);
     }
 
     private JournalEntry<CustomCard> saved(Context context) {
@@ -148,7 +149,7 @@ public record CustomCardPages(AppContext app) implements Routes {
                     form.value("question").replace("\r\n", "\n"),
                     form.value("answer").replace("\r\n", "\n"),
                     cards(context).find(id).flatMap(old -> old.body().deck()));
-            if (!app.user(context).journal().cards().fits(id, card)) {
+            if (!new CardStore(app.user(context).journal()).fits(id, card)) {
                 form.complain("answer", CardAllowance.REFUSAL);
             } else if (cards(context)
                     .find(id)
@@ -175,8 +176,9 @@ public record CustomCardPages(AppContext app) implements Routes {
                 AnkiNoteConverter.of(CustomCardDeck.withPaused(app.decks(), user.journal())
                         .decks()
                         .values()),
-                AnkiHistoryExport.of(user.journal().done(), user.practice().scheduler(), app.zone()),
+                AnkiHistoryExport.of(
+                        new PracticeEntryLog(user.journal()), user.practice().scheduler(), app.zone()),
                 app.now(),
-                user.journal().cards()::picture);
+                new CardStore(user.journal())::picture);
     }
 }

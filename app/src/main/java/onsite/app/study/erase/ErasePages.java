@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.refusal.Refusals;
-import onsite.app.platform.store.Erasable;
+import onsite.app.platform.store.erasure.Erasable;
 import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.Page;
 import onsite.app.platform.web.PageLayout.Section;

@@ -4,8 +4,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
-import onsite.app.platform.store.BackupService;
-import onsite.app.platform.store.Erasable;
+import onsite.app.platform.store.database.BackupService;
+import onsite.app.platform.store.erasure.Erasable;
 
 /// Explains an erasure before the person confirms it.
 ///

@@ -3,7 +3,7 @@
 /// [TrashPages] deletes, restores and erases one thing, or empties the Trash. [ErasePages] lists everything that can be
 /// deleted, and erases all of it at once. [EraseWarning] says what an erasure does, also for `onsite import --erase`,
 /// and [ErasableNames] what each thing is called. Other pages link here with [onsite.app.platform.web.TrashLink].
-/// [onsite.app.platform.store.Trash] and [onsite.app.platform.store.ErasureLog] change the rows.
+/// [onsite.app.platform.store.erasure.Trash] and [onsite.app.platform.store.erasure.ErasureLog] change the rows.
 ///
 /// Refuses an import that wasn't undone.
 @NullMarked

@@ -1,4 +1,4 @@
-@import onsite.app.platform.store.Erasable
+@import onsite.app.platform.store.erasure.Erasable
 @import onsite.app.platform.web.TrashLink
 @import onsite.app.study.erase.ErasePages
 @import onsite.app.study.erase.TrashPages

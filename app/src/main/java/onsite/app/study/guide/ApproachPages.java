@@ -12,6 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import onsite.app.platform.attempts.HintLog;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.lessons.ReferencePage;
@@ -156,7 +157,7 @@ public final class ApproachPages implements Routes {
     }
 
     private Opened opened(UserContext user) {
-        return new Opened(user.progress(), user.journal().hints().openedEditorials());
+        return new Opened(user.progress(), new HintLog(user.journal()).openedEditorials());
     }
 
     /// The problems that a table can't spoil: solved, or with the editorial already opened.

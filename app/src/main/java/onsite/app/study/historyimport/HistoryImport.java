@@ -12,17 +12,17 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import onsite.app.platform.attempts.PracticeEntry;
+import onsite.app.platform.attempts.PracticeEntryLog;
 import onsite.app.platform.importpreview.ImportAnswers;
 import onsite.app.platform.importpreview.ImportPreview;
 import onsite.app.platform.importpreview.PendingImport;
 import onsite.app.platform.practice.PracticeSnapshot;
 import onsite.app.platform.practice.SolvedElsewhere;
-import onsite.app.platform.store.CustomExercise;
-import onsite.app.platform.store.DailyTodoList;
-import onsite.app.platform.store.ImportReceipt;
+import onsite.app.platform.registry.CustomExercise;
 import onsite.app.platform.store.Journal;
-import onsite.app.platform.store.JournalEntryKind;
-import onsite.app.platform.store.PracticeEntry;
+import onsite.app.platform.store.export.ImportReceipt;
+import onsite.app.study.plan.DailyTodoList;
 import onsite.coach.evidence.ExpectedTime;
 import onsite.coach.memory.StudyDay;
 import onsite.exercise.Difficulty;
@@ -169,10 +169,10 @@ public final class HistoryImport implements PendingImport {
                 .filter(solve -> !solve.problem().isOurs())
                 .map(solve -> exercise(solve, now))
                 .forEach(exercise -> others.put(exercise.id(), exercise));
-        Set<String> added = journal.entries(JournalEntryKind.OWN_EXERCISE).addMissing(others, receipt.at()).stream()
+        Set<String> added = journal.entries(CustomExercise.KIND).addMissing(others, receipt.at()).stream()
                 .map(CustomExercise::id)
                 .collect(Collectors.toSet());
-        journal.done()
+        new PracticeEntryLog(journal)
                 .addImported(
                         unknown.stream()
                                 .map(solve ->
@@ -182,7 +182,9 @@ public final class HistoryImport implements PendingImport {
         unknown.stream() // the batches skip what was unticked on a list
                 .filter(solve -> !solve.problem().isOurs()
                         && !added.contains(solve.problem().id().slug().text()))
-                .filter(solve -> journal.done().listedAt(solve.problem().id()).isEmpty())
+                .filter(solve -> new PracticeEntryLog(journal)
+                        .listedAt(solve.problem().id())
+                        .isEmpty())
                 .forEach(solve -> SolvedElsewhere.store(exercise(solve, now), time(solve, now), journal, receipt.at()));
         Map<Submission, Instant> solutions = new LinkedHashMap<>();
         toJudge.forEach(solve -> solutions.put(solve.code().orElseThrow(), time(solve, now)));

@@ -17,7 +17,7 @@ import onsite.app.platform.importpreview.ImportAnswers;
 import onsite.app.platform.problemlists.FilteredProblemList;
 import onsite.app.platform.problemlists.ListedProblem;
 import onsite.app.platform.problemlists.MissingProblem;
-import onsite.app.platform.store.CustomExercise;
+import onsite.app.platform.registry.CustomExercise;
 import onsite.app.study.historyimport.ListPlacement.Found;
 import onsite.app.study.historyimport.ListPlacement.Unplaced;
 import onsite.app.study.historyimport.NearestTitles.Closeness;

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import onsite.app.platform.importpreview.ImportAnswers;
 import onsite.app.platform.importpreview.ImportQuestion.Choice;
-import onsite.app.platform.store.CustomExercise;
+import onsite.app.platform.registry.CustomExercise;
 import onsite.app.platform.text.DisplaySanitizer;
 import onsite.app.study.historyimport.Mention.Origin;
 import onsite.app.study.historyimport.NearestTitles.Closeness;

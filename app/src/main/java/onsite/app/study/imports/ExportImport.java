@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.function.Predicate;
 import onsite.app.platform.importpreview.ImportPreview;
 import onsite.app.platform.importpreview.PendingImport;
-import onsite.app.platform.store.ImportConflict;
-import onsite.app.platform.store.LoadedExport;
+import onsite.app.platform.store.export.ImportConflict;
+import onsite.app.platform.store.export.LoadedExport;
 
 /// The part of an export that a journal doesn't have yet.
 ///

@@ -17,13 +17,12 @@ import onsite.app.platform.command.CommandContext;
 import onsite.app.platform.command.InputFile;
 import onsite.app.platform.importpreview.ImportDialog;
 import onsite.app.platform.rounds.ImportedRoundValidator;
-import onsite.app.platform.store.DailyTodoList;
-import onsite.app.platform.store.Erasable;
-import onsite.app.platform.store.ErasureLog;
-import onsite.app.platform.store.ExportArchive;
-import onsite.app.platform.store.ImportLog;
-import onsite.app.platform.store.ImportReceipt;
 import onsite.app.platform.store.Store;
+import onsite.app.platform.store.erasure.Erasable;
+import onsite.app.platform.store.erasure.ErasureLog;
+import onsite.app.platform.store.export.ExportArchive;
+import onsite.app.platform.store.export.ImportLog;
+import onsite.app.platform.store.export.ImportReceipt;
 import onsite.app.platform.terminal.BadInputException;
 import onsite.app.platform.text.DisplaySanitizer;
 import onsite.app.platform.text.SizeLimit;
@@ -34,6 +33,7 @@ import onsite.app.study.historyimport.HistoryImportCli;
 import onsite.app.study.historyimport.HistoryReader;
 import onsite.app.study.historyimport.SolutionFolder;
 import onsite.app.study.historyimport.SolutionFolderReader;
+import onsite.app.study.plan.DailyTodoList;
 import onsite.catalog.Decks;
 import onsite.coach.memory.StudyDay;
 import onsite.exercise.KebabCaseEnum;
@@ -229,7 +229,7 @@ public final class ImportCommand implements Runnable {
             throw new BadInputException(ExportArchive.SIZE.refusal(file.toString()));
         }
         try (Store store = context.openStore()) {
-            var archive = new ExportArchive(store, store.journal(), ImportedRoundValidator::complaint);
+            var archive = new ExportArchive(store, store.journal(), ImportedRoundValidator::check);
             var _ = archive.open(in, file.toString(), limit, export -> {
                 var pending =
                         new ExportImport(export, file.toString(), each -> replace || chosen.contains(each.number()));

@@ -21,20 +21,19 @@ import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.PerPersonCache;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.importpreview.ImportQuestion;
+import onsite.app.platform.problemlists.PersonalList;
 import onsite.app.platform.refusal.RefusalException;
 import onsite.app.platform.refusal.RefusalReason;
 import onsite.app.platform.refusal.Refusals;
-import onsite.app.platform.store.DailyTodoList;
 import onsite.app.platform.store.DatabaseDownException;
 import onsite.app.platform.store.DiskFullException;
-import onsite.app.platform.store.Erasable;
-import onsite.app.platform.store.ExportArchive;
-import onsite.app.platform.store.ImportLog;
-import onsite.app.platform.store.ImportReceipt;
 import onsite.app.platform.store.Journal;
-import onsite.app.platform.store.JournalEntryKind;
 import onsite.app.platform.store.StoreBusyException;
 import onsite.app.platform.store.StoreException;
+import onsite.app.platform.store.erasure.Erasable;
+import onsite.app.platform.store.export.ExportArchive;
+import onsite.app.platform.store.export.ImportLog;
+import onsite.app.platform.store.export.ImportReceipt;
 import onsite.app.platform.submissions.SharedProgramRunner;
 import onsite.app.platform.terminal.BadInputException;
 import onsite.app.platform.text.Json;
@@ -47,6 +46,7 @@ import onsite.app.platform.web.Routes;
 import onsite.app.study.anki.AnkiImport;
 import onsite.app.study.historyimport.ImportedVerdicts;
 import onsite.app.study.historyimport.ProblemListReader;
+import onsite.app.study.plan.DailyTodoList;
 import onsite.coach.memory.StudyDay;
 import onsite.exercise.Slug;
 
@@ -89,7 +89,7 @@ public final class ImportPages implements Routes {
     private ImportView.Outcome prefilled(Context context) {
         return FormParams.query(context, "list")
                 .filter(Slug::isSlug)
-                .flatMap(app.user(context).journal().entries(JournalEntryKind.OWN_LIST)::find)
+                .flatMap(app.user(context).journal().entries(PersonalList.KIND)::find)
                 .filter(entry -> !entry.removed())
                 .map(entry -> ProblemListReader.withoutChoices(entry.body().text()))
                 .<ImportView.Outcome>map(ImportView.Prefilled::new)

@@ -9,9 +9,9 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import onsite.app.platform.importpreview.ImportPreview;
-import onsite.app.platform.store.ImportConflict;
-import onsite.app.platform.store.ImportLog;
-import onsite.app.platform.store.ImportResult;
+import onsite.app.platform.store.export.ImportConflict;
+import onsite.app.platform.store.export.ImportLog;
+import onsite.app.platform.store.export.ImportResult;
 import onsite.app.platform.text.TextLayout;
 import onsite.exercise.text.HumanFormat;
 

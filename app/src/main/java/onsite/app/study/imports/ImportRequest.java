@@ -20,7 +20,7 @@ import onsite.app.platform.context.UserContext;
 import onsite.app.platform.importpreview.ImportAnswers;
 import onsite.app.platform.importpreview.ImportQuestion;
 import onsite.app.platform.rounds.ImportedRoundValidator;
-import onsite.app.platform.store.ExportArchive;
+import onsite.app.platform.store.export.ExportArchive;
 import onsite.app.platform.terminal.BadInputException;
 import onsite.app.platform.text.SizeLimit;
 import onsite.app.platform.text.TextFileDecoder;
@@ -107,7 +107,7 @@ final class ImportRequest {
 
     private ImportView.Outcome export(InputStream in, String name, List<String> replaced, boolean adds)
             throws IOException {
-        var archive = new ExportArchive(app.store(), user.journal(), ImportedRoundValidator::complaint);
+        var archive = new ExportArchive(app.store(), user.journal(), ImportedRoundValidator::check);
         return archive.open(in, THIS_FILE, Optional.of(ExportArchive.SIZE), export -> {
             var pending = new ExportImport(export, name, each -> replaced.contains(each.key()));
             return adds ? new ImportView.Merged(pending.merge(app.now())) : new ImportView.Previewed(pending.preview());

@@ -16,6 +16,7 @@ import onsite.app.platform.context.Feature;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.lessons.Lesson;
 import onsite.app.platform.lessons.LessonCatalog;
+import onsite.app.platform.lessons.LessonEntries;
 import onsite.app.platform.practice.LessonProgress;
 import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.registry.ExerciseRegistry;
@@ -119,7 +120,7 @@ public final class LessonPages implements Routes {
     private void record(UserContext user, Lesson lesson, String note) {
         if (!app.lessons(user).isFinished(lesson)) {
             user.journal()
-                    .entries(JournalEntryKind.LESSON)
+                    .entries(LessonEntries.KIND)
                     .put(lesson.id().text(), new JournalEntryKind.Text(note), app.now());
         }
     }

@@ -8,8 +8,8 @@ import onsite.app.platform.lessons.LearningPath;
 import onsite.app.platform.practice.LessonProgress;
 import onsite.app.platform.practice.Recommendation;
 import onsite.app.platform.problemlists.ProblemList;
+import onsite.app.platform.schedule.StoredInterviewTarget;
 import onsite.app.platform.search.SearchExcerpt;
-import onsite.app.platform.store.StoredInterviewTarget;
 
 /// One learning path on the page of coding problems, with links to the others.
 ///

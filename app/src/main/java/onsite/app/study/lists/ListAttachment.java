@@ -5,10 +5,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import onsite.app.platform.context.UserContext;
+import onsite.app.platform.problemlists.PersonalList;
 import onsite.app.platform.problemlists.ProblemList;
 import onsite.app.platform.refusal.Refusals;
+import onsite.app.platform.schedule.ApplicationStore;
 import onsite.app.platform.store.Journal;
-import onsite.app.platform.store.PersonalList;
 import onsite.app.platform.store.SubmissionId;
 import onsite.career.application.Application;
 import onsite.career.application.TrackedApplication;
@@ -20,14 +21,11 @@ import onsite.exercise.text.HumanFormat;
 public record ListAttachment(SubmissionId id, Application application, List<ProblemList> lists) {
     /// @throws RefusalException if the candidate has no such application
     static ListAttachment of(UserContext user, String id) {
-        TrackedApplication found = user
-                .journal()
-                .applications()
-                .all(user.practice().zone())
-                .stream()
-                .filter(each -> each.id().equals(id))
-                .findFirst()
-                .orElseThrow(() -> Refusals.notFound("No such application", "This application doesn't exist."));
+        TrackedApplication found = new ApplicationStore(user.journal())
+                .all(user.practice().zone()).stream()
+                        .filter(each -> each.id().equals(id))
+                        .findFirst()
+                        .orElseThrow(() -> Refusals.notFound("No such application", "This application doesn't exist."));
         List<ProblemList> lists = ProblemList.personal(user.journal()).stream()
                 .filter(list -> list.kind() == ProblemList.Kind.PERSONAL)
                 .toList();
@@ -64,7 +62,7 @@ public record ListAttachment(SubmissionId id, Application application, List<Prob
     /// @param list its id; empty to detach the current one
     void attach(Optional<String> list, Journal journal, Instant now) {
         if (!application.prepared().list().equals(list)) {
-            journal.applications()
+            new ApplicationStore(journal)
                     .add(id, application.with(application.prepared().withList(list)), Optional.empty(), now);
         }
     }

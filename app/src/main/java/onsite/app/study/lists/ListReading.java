@@ -3,10 +3,9 @@ package onsite.app.study.lists;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import onsite.app.platform.problemlists.PersonalList;
 import onsite.app.platform.store.Journal;
 import onsite.app.platform.store.JournalEntries;
-import onsite.app.platform.store.JournalEntryKind;
-import onsite.app.platform.store.PersonalList;
 import onsite.app.platform.store.SingleEntryCache;
 import onsite.app.platform.terminal.BadInputException;
 import onsite.app.study.historyimport.FrequencyOrder;
@@ -24,7 +23,7 @@ public record ListReading(
         String id, FrequencyOrder order, boolean byFrequency, List<Unplaced> unplaced, boolean hasMarks) {
     /// Reads the text again, because the problems may have changed since it was saved. Cached until a list changes.
     static ListReading of(String id, Journal journal, LoadedContent content) {
-        JournalEntries<PersonalList> lists = journal.entries(JournalEntryKind.OWN_LIST);
+        JournalEntries<PersonalList> lists = journal.entries(PersonalList.KIND);
         return lists.cached(List.of("reading", id), SingleEntryCache<ListReading>::new)
                 .get(
                         SingleEntryCache.identity(content),

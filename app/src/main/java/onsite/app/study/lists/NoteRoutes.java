@@ -7,7 +7,7 @@ import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.Notebook;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.refusal.Refusals;
-import onsite.app.platform.store.ExerciseNote;
+import onsite.app.platform.registry.ExerciseNote;
 import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.NotePanel;
 import onsite.app.platform.web.PageLayout.Section;

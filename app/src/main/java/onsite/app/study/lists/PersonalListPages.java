@@ -10,14 +10,13 @@ import java.util.stream.Stream;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.practice.ListProgress;
+import onsite.app.platform.problemlists.PersonalList;
 import onsite.app.platform.problemlists.ProblemList;
 import onsite.app.platform.refusal.RefusalException;
 import onsite.app.platform.refusal.Refusals;
+import onsite.app.platform.schedule.StoredInterviewTarget;
 import onsite.app.platform.store.JournalEntries;
 import onsite.app.platform.store.JournalEntry;
-import onsite.app.platform.store.JournalEntryKind;
-import onsite.app.platform.store.PersonalList;
-import onsite.app.platform.store.StoredInterviewTarget;
 import onsite.app.platform.web.Form;
 import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.Html;
@@ -268,7 +267,7 @@ public record PersonalListPages(AppContext app) implements Routes {
     }
 
     private static JournalEntries<PersonalList> stored(UserContext user) {
-        return user.journal().entries(JournalEntryKind.OWN_LIST);
+        return user.journal().entries(PersonalList.KIND);
     }
 
     /// Finds deleted lists, too.

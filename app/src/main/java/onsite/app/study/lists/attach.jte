@@ -1,4 +1,4 @@
-@import onsite.app.platform.store.Erasable
+@import onsite.app.platform.store.erasure.Erasable
 @param onsite.app.platform.web.PageLayout chrome
 @param onsite.app.study.lists.PersonalListPages.Attaching view
 !{var place = view.place();}

@@ -1,6 +1,6 @@
 @import java.util.Optional
 @param onsite.app.platform.problemlists.ProblemList list
-@param Optional<onsite.app.platform.store.StoredInterviewTarget> plan
+@param Optional<onsite.app.platform.schedule.StoredInterviewTarget> plan
 @if(plan.isEmpty())
 <a href="/plan">Make a plan to follow it</a>
 @elseif(plan.get().list().equals(Optional.of(list.id())))

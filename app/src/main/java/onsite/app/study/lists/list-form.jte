@@ -1,4 +1,4 @@
-@import onsite.app.platform.store.PersonalList
+@import onsite.app.platform.problemlists.PersonalList
 @import onsite.app.study.lists.PersonalListForm
 @param onsite.app.platform.web.PageLayout chrome
 @param onsite.app.platform.web.Form form

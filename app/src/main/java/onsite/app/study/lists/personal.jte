@@ -1,4 +1,4 @@
-@import onsite.app.platform.store.Erasable
+@import onsite.app.platform.store.erasure.Erasable
 @import onsite.app.platform.registry.ExerciseRegistry
 @import onsite.app.platform.problemlists.ProblemList
 @import onsite.exercise.text.HumanFormat

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Predicate;
-import onsite.app.platform.store.DailyTodoList.Step;
+import onsite.app.study.plan.DailyTodoList.Step;
 import onsite.coach.plan.PlanDay;
 import onsite.coach.plan.StudySession;
 import onsite.exercise.text.HumanFormat;

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import onsite.app.platform.store.Journal;
 import onsite.app.platform.store.JournalEntry;
-import onsite.app.platform.store.JournalEntryKind;
+import onsite.app.platform.stories.StoryEntries;
 import onsite.career.story.Story;
 import onsite.catalog.interview.InterviewContent;
 import onsite.exercise.ExerciseId;
@@ -35,7 +35,7 @@ public record CompanyPrinciples(Company company, List<Principle> all) {
 
     /// Leaves out companies without principles.
     static List<CompanyPrinciples> of(List<Company> companies, Journal journal, InterviewContent content) {
-        List<Story> stories = journal.entries(JournalEntryKind.STORY).current().stream()
+        List<Story> stories = journal.entries(StoryEntries.KIND).current().stream()
                 .map(JournalEntry::body)
                 .toList();
         return companies.stream()

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import onsite.app.platform.store.CustomExercise;
+import onsite.app.platform.registry.CustomExercise;
 import onsite.app.platform.web.Form;
 import onsite.app.platform.web.FormParams;
 import onsite.career.typed.InputParser;

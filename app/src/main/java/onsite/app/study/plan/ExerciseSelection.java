@@ -15,7 +15,7 @@ import onsite.app.platform.practice.PracticeHistory;
 import onsite.app.platform.practice.PracticeSnapshot;
 import onsite.app.platform.problemlists.ProblemList;
 import onsite.app.platform.registry.ExerciseRegistry;
-import onsite.app.platform.store.StoredInterviewTarget;
+import onsite.app.platform.schedule.StoredInterviewTarget;
 import onsite.catalog.guide.Roadmap;
 import onsite.catalog.interview.InterviewContent;
 import onsite.coach.memory.Rating;

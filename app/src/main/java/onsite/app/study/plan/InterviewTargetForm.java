@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import onsite.app.platform.problemlists.ProblemList;
-import onsite.app.platform.store.StoredInterviewTarget;
+import onsite.app.platform.schedule.StoredInterviewTarget;
 import onsite.app.platform.web.Form;
 import onsite.app.platform.web.FormParams;
 import onsite.coach.plan.InterviewTargetValidator;

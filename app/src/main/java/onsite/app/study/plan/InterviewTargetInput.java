@@ -14,7 +14,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.app.platform.problemlists.ProblemList;
-import onsite.app.platform.store.StoredInterviewTarget;
+import onsite.app.platform.schedule.StoredInterviewTarget;
 import onsite.career.typed.InputParser;
 import onsite.career.typed.ParseResult;
 import onsite.catalog.text.ErrorText;

@@ -4,8 +4,9 @@ import java.time.LocalDate;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import onsite.app.platform.schedule.ApplicationStore;
+import onsite.app.platform.schedule.StoredInterviewTarget;
 import onsite.app.platform.store.Journal;
-import onsite.app.platform.store.StoredInterviewTarget;
 import onsite.app.platform.web.CalendarFile;
 import onsite.career.application.Appointment;
 import onsite.career.application.FollowUp;
@@ -22,7 +23,7 @@ public final class PlanCalendar {
 
     static String of(Plan plan, StoredInterviewTarget target, Journal journal, StudyPlanService planning) {
         UpcomingDates dates = UpcomingDates.of(journal, planning);
-        int revision = journal.targets().count() + journal.applications().revision();
+        int revision = journal.entries(StoredInterviewTarget.KIND).count() + new ApplicationStore(journal).revision();
         var calendar = new CalendarFile("Plan", revision, planning.now());
         for (PlanDay day : plan.days()) {
             calendar.add(

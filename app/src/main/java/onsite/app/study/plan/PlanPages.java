@@ -11,11 +11,10 @@ import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.PerPersonCache;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.refusal.Refusals;
+import onsite.app.platform.registry.CustomExercise;
+import onsite.app.platform.schedule.StoredInterviewTarget;
 import onsite.app.platform.schedule.UpcomingInterview;
-import onsite.app.platform.store.CustomExercise;
 import onsite.app.platform.store.JournalEntry;
-import onsite.app.platform.store.JournalEntryKind;
-import onsite.app.platform.store.StoredInterviewTarget;
 import onsite.app.platform.web.Form;
 import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.PageLayout.Section;
@@ -46,7 +45,7 @@ public record PlanPages(AppContext app, PerPersonCache<StudyPlanService> plans, 
 
     private void show(UserContext user, Context context, InterviewTargetForm form, Form adding) {
         Optional<StoredInterviewTarget> target = user.target();
-        List<CustomExercise> own = user.journal().entries(JournalEntryKind.OWN_EXERCISE).current().stream()
+        List<CustomExercise> own = user.journal().entries(CustomExercise.KIND).current().stream()
                 .map(JournalEntry::body)
                 .toList();
         var view = new PlanView(
@@ -141,13 +140,13 @@ public record PlanPages(AppContext app, PerPersonCache<StudyPlanService> plans, 
             return;
         }
         user.journal()
-                .entries(JournalEntryKind.OWN_EXERCISE)
+                .entries(CustomExercise.KIND)
                 .put(id, exercise.get(), exercise.get().at());
         context.redirect(PATH + "#own", HttpStatus.SEE_OTHER);
     }
 
     private void remove(UserContext user, Context context) {
-        user.journal().entries(JournalEntryKind.OWN_EXERCISE).remove(context.pathParam("id"), app.now());
+        user.journal().entries(CustomExercise.KIND).remove(context.pathParam("id"), app.now());
         context.redirect(PATH + "#own", HttpStatus.SEE_OTHER);
     }
 }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import onsite.app.platform.store.DailyTodoList.Step;
+import onsite.app.study.plan.DailyTodoList.Step;
 
 /// Gives each reason in a plan once: beside its step if no other step has it, and otherwise in one summary.
 public final class PlanReasons {

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.app.platform.lessons.Lesson;
 import onsite.app.platform.registry.ExerciseRegistry;
-import onsite.app.platform.store.DailyTodoList.Step;
+import onsite.app.study.plan.DailyTodoList.Step;
 import onsite.coach.plan.PlanDay;
 import onsite.coach.plan.StudySession;
 import onsite.coach.plan.StudySession.Kind;

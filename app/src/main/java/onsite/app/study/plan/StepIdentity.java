@@ -2,7 +2,7 @@ package onsite.app.study.plan;
 
 import java.util.List;
 import java.util.Optional;
-import onsite.app.platform.store.DailyTodoList.Step;
+import onsite.app.study.plan.DailyTodoList.Step;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.RoundType;

@@ -27,13 +27,14 @@ import onsite.app.platform.practice.PracticeSnapshot;
 import onsite.app.platform.practice.Recommendation;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.rounds.UnfinishedMocks;
+import onsite.app.platform.schedule.ApplicationStore;
+import onsite.app.platform.schedule.StoredInterviewTarget;
 import onsite.app.platform.schedule.UpcomingInterview;
-import onsite.app.platform.store.DailyTodoList.Step;
-import onsite.app.platform.store.StoredInterviewTarget;
 import onsite.app.platform.web.Html;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.app.platform.web.Routes;
 import onsite.app.study.plan.Checklist.Line;
+import onsite.app.study.plan.DailyTodoList.Step;
 import onsite.career.application.PastInterview;
 import onsite.coach.plan.Plan;
 import onsite.coach.plan.StudySession;
@@ -255,8 +256,9 @@ public final class TodayPages implements Routes {
 
     /// The latest real interview that meets a condition.
     private Optional<PastInterview> latest(UserContext user, Predicate<PastInterview> condition) {
-        return user.journal().applications().board(app.zone(), app.today()).past().stream()
-                .filter(condition)
-                .findFirst();
+        return new ApplicationStore(user.journal())
+                .board(app.zone(), app.today()).past().stream()
+                        .filter(condition)
+                        .findFirst();
     }
 }

@@ -24,15 +24,14 @@ import onsite.app.platform.practice.PracticeSnapshot;
 import onsite.app.platform.rounds.FirstSight;
 import onsite.app.platform.rounds.RoundPlan;
 import onsite.app.platform.rounds.RoundState;
-import onsite.app.platform.store.DailyTodoList;
-import onsite.app.platform.store.DailyTodoList.Step;
+import onsite.app.platform.schedule.ApplicationStore;
+import onsite.app.platform.schedule.StoredInterviewTarget;
 import onsite.app.platform.store.Journal;
 import onsite.app.platform.store.JournalEntry;
-import onsite.app.platform.store.JournalEntryKind;
 import onsite.app.platform.store.Store;
 import onsite.app.platform.store.StoreException;
-import onsite.app.platform.store.StoredInterviewTarget;
 import onsite.app.study.plan.Checklist.Line;
+import onsite.app.study.plan.DailyTodoList.Step;
 import onsite.career.application.ApplicationBoard;
 import onsite.career.application.DateLabels;
 import onsite.career.application.FollowUp;
@@ -135,7 +134,7 @@ public final class TodaysList {
     }
 
     private ApplicationBoard board() {
-        return journal.applications().board(practice.zone(), planning.date());
+        return new ApplicationStore(journal).board(practice.zone(), planning.date());
     }
 
     /// Interviews and deadlines from today on.
@@ -256,7 +255,7 @@ public final class TodaysList {
 
     private synchronized DailyTodoList list(PracticeSnapshot remembered) {
         Optional<DailyTodoList> kept =
-                journal.entries(JournalEntryKind.DAY).find(today()).map(JournalEntry::body);
+                journal.entries(DailyTodoList.KIND).find(today()).map(JournalEntry::body);
         Optional<StoredInterviewTarget> target = practice.target();
         // Without a plan, the list follows the next interview among the applications.
         Instant targetAt = target.map(StoredInterviewTarget::at)
@@ -315,7 +314,7 @@ public final class TodaysList {
 
     private void keep(DailyTodoList list) {
         try {
-            journal.entries(JournalEntryKind.DAY).put(today(), list, planning.now());
+            journal.entries(DailyTodoList.KIND).put(today(), list, planning.now());
         } catch (StoreException e) {
             log.warn("today's list may change: {}", e.getMessage());
         }
@@ -391,7 +390,7 @@ public final class TodaysList {
             return;
         }
         Set<ExerciseId> offered = new HashSet<>();
-        journal.entries(JournalEntryKind.DAY)
+        journal.entries(DailyTodoList.KIND)
                 .all(today())
                 .forEach(each -> each.body().steps().forEach(step -> offered.addAll(step.ids())));
         String kind = next.get().ids().getFirst().kind();

@@ -5,6 +5,7 @@ import java.time.LocalDateTime;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import onsite.app.platform.schedule.ApplicationStore;
 import onsite.app.platform.store.Journal;
 import onsite.career.application.Appointment;
 import onsite.career.application.FollowUp;
@@ -22,7 +23,7 @@ public record UpcomingDates(List<FollowUp> all, LocalDate today) {
     static UpcomingDates of(Journal journal, StudyPlanService planning) {
         LocalDate today = planning.date();
         return new UpcomingDates(
-                journal.applications().board(planning.zone(), today).fixed(), today);
+                new ApplicationStore(journal).board(planning.zone(), today).fixed(), today);
     }
 
     UpcomingDates withinAWeek() {

@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import onsite.app.platform.practice.PracticeSnapshot;
-import onsite.app.platform.store.StoredInterviewTarget;
+import onsite.app.platform.schedule.StoredInterviewTarget;
 import onsite.exercise.text.HumanFormat;
 
 /// The bar chart of this week's practice time, from Monday to Sunday.

@@ -16,6 +16,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import onsite.app.platform.attempts.HintLog;
 import onsite.app.platform.cards.CardCounts;
 import onsite.app.platform.cards.CustomCardDeck;
 import onsite.app.platform.context.AppContext;
@@ -26,8 +27,8 @@ import onsite.app.platform.practice.DueCardQueue;
 import onsite.app.platform.practice.PracticeSnapshot;
 import onsite.app.platform.practice.PracticeSummary;
 import onsite.app.platform.rounds.MedianStageDurations;
+import onsite.app.platform.rounds.RoundEntries;
 import onsite.app.platform.store.JournalEntry;
-import onsite.app.platform.store.JournalEntryKind;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.app.platform.web.Routes;
 import onsite.catalog.Decks;
@@ -61,7 +62,7 @@ public record ProgressPages(AppContext app, PerPersonCache<InterviewLoopReadines
                 retention(remembered, today),
                 coming(queue, cards, today),
                 ForgettingCurveChart.of(remembered.recall()),
-                MistakeAnalysis.named(user.journal().hints(), app.catalog()),
+                MistakeAnalysis.named(new HintLog(user.journal()), app.catalog()),
                 MistakeAnalysis.failures(remembered, app.catalog()),
                 goal(user, today),
                 ReadinessView.of(user, readiness.of(user), remembered),
@@ -74,7 +75,7 @@ public record ProgressPages(AppContext app, PerPersonCache<InterviewLoopReadines
     }
 
     private static List<HabitTrend> habits(UserContext user) {
-        return HabitTrend.of(user.journal().entries(JournalEntryKind.ADVICE).current().stream()
+        return HabitTrend.of(user.journal().entries(RoundEntries.ADVICE).current().stream()
                 .collect(Collectors.toMap(JournalEntry::id, JournalEntry::body)));
     }
 

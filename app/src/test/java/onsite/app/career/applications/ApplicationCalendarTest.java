@@ -11,7 +11,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import onsite.app.platform.store.ApplicationStore;
+import onsite.app.platform.schedule.ApplicationStore;
 import onsite.app.platform.store.Store;
 import onsite.app.platform.store.SubmissionId;
 import onsite.career.application.Application;
@@ -43,7 +43,7 @@ class ApplicationCalendarTest {
     @BeforeEach
     void open() {
         store = Store.open(folder.resolve("onsite.db"));
-        applications = store.journal().applications();
+        applications = new ApplicationStore(store.journal());
         applications.begin(ID, ACME.with(List.of(CODING, DESIGN)), Optional.empty(), NOW);
     }
 

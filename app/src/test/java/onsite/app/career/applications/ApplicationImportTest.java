@@ -12,6 +12,7 @@ import java.util.Random;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import onsite.app.platform.schedule.ApplicationStore;
 import onsite.app.platform.store.Journal;
 import onsite.app.platform.store.Store;
 import onsite.app.platform.text.Csv;
@@ -49,7 +50,7 @@ class ApplicationImportTest {
                                 "Added 1 application.", "Skipped line 1, \"My job search\": it's above the header.");
 
                 TrackedApplication added =
-                        journal.applications().all(ZoneOffset.UTC).getFirst();
+                        new ApplicationStore(journal).all(ZoneOffset.UTC).getFirst();
                 assertThat(added.company()).isEqualTo("Müller, Söhne");
                 assertThat(added.since()).hasToString("2026-10-13");
                 assertThat(added.now().notes()).isEqualTo("Salary: 90k; bonus");
@@ -79,7 +80,8 @@ class ApplicationImportTest {
 
             assertThat(table.addTo(journal, ZoneOffset.UTC, Instant.parse("2026-11-09T12:00:00Z"), new Random(1)))
                     .anyMatch(each -> each.contains("count from today"));
-            var added = journal.applications().all(ZoneOffset.UTC).getFirst().now();
+            var added =
+                    new ApplicationStore(journal).all(ZoneOffset.UTC).getFirst().now();
             assertThat(added.contact()).isEmpty();
             assertThat(added.email()).isEqualTo("jo@example.com");
         }

@@ -21,6 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.app.Ran;
 import onsite.app.platform.command.CommandContext;
+import onsite.app.platform.schedule.ApplicationStore;
 import onsite.app.platform.store.Store;
 import onsite.app.platform.terminal.Terminal;
 import onsite.career.application.ApplicationBoard;
@@ -88,7 +89,7 @@ class TrackersTest {
 
     private List<TrackedApplication> stored() {
         try (Store store = Store.open(home.resolve("onsite.db"))) {
-            return store.journal().applications().all(ZoneOffset.UTC);
+            return new ApplicationStore(store.journal()).all(ZoneOffset.UTC);
         }
     }
 

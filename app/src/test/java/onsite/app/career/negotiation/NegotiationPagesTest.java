@@ -18,11 +18,10 @@ import onsite.app.RecordedCandidate.MovedClock;
 import onsite.app.RecordedPractice;
 import onsite.app.Server;
 import onsite.app.platform.command.CommandContext;
-import onsite.app.platform.store.ExportArchive;
-import onsite.app.platform.store.JournalEntryKind;
-import onsite.app.platform.store.SessionEventLog;
+import onsite.app.platform.session.SessionEventLog;
 import onsite.app.platform.store.Store;
 import onsite.app.platform.store.SubmissionId;
+import onsite.app.platform.store.export.ExportArchive;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.AfterAll;
@@ -198,15 +197,13 @@ class NegotiationPagesTest {
         try (Store from = Store.open(context.home().database());
                 Store to = Store.open(other)) {
             var out = new ByteArrayOutputStream();
-            new ExportArchive(from, from.journal(), _ -> Optional.empty()).write(out, Instant.EPOCH);
-            new ExportArchive(to, to.journal(), _ -> Optional.empty())
+            new ExportArchive(from, from.journal(), (_, _, _) -> Optional.empty()).write(out, Instant.EPOCH);
+            new ExportArchive(to, to.journal(), (_, _, _) -> Optional.empty())
                     .read(new ByteArrayInputStream(out.toByteArray()), "export.json");
 
-            assertThat(to.journal().sessionEvents(JournalEntryKind.NEGOTIATION).latest(5))
+            assertThat(new SessionEventLog(to.journal(), NegotiationEntries.KIND).latest(5))
                     .isNotEmpty()
-                    .isEqualTo(from.journal()
-                            .sessionEvents(JournalEntryKind.NEGOTIATION)
-                            .latest(5));
+                    .isEqualTo(new SessionEventLog(from.journal(), NegotiationEntries.KIND).latest(5));
         }
     }
 
@@ -341,8 +338,7 @@ class NegotiationPagesTest {
                 .map(fields -> new SessionEventLog.StoredEvent(fields, Instant.EPOCH))
                 .toList();
         try (Store store = Store.open(context.home().database())) {
-            store.journal()
-                    .sessionEvents(JournalEntryKind.NEGOTIATION)
+            new SessionEventLog(store.journal(), NegotiationEntries.KIND)
                     .begin(new SessionEventLog.StoredSession(id, said));
         }
 
@@ -369,8 +365,7 @@ class NegotiationPagesTest {
         begun.put("seed", "1");
         var id = SubmissionId.next(Instant.EPOCH, new Random(2));
         try (Store store = Store.open(context.home().database())) {
-            store.journal()
-                    .sessionEvents(JournalEntryKind.NEGOTIATION)
+            new SessionEventLog(store.journal(), NegotiationEntries.KIND)
                     .begin(new SessionEventLog.StoredSession(
                             id, List.of(new SessionEventLog.StoredEvent(begun, Instant.EPOCH))));
         }

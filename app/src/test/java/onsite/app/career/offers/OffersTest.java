@@ -641,14 +641,14 @@ class OffersTest {
         try (Store store = Store.open(
                 RecordedPractice.surroundings(home, clock, System.out).home().database())) {
             store.journal()
-                    .entries(JournalEntryKind.OFFER)
+                    .entries(OfferEntries.OFFER)
                     .put(
                             "0".repeat(26),
                             new JournalEntryKind.Fields(
                                     Map.of("company", "Old", "base", "100.000", "bonus", "0.5", "sign-on-1", "€400")),
                             clock.instant());
             store.journal()
-                    .entries(JournalEntryKind.WISHES)
+                    .entries(OfferEntries.WISHES)
                     .put(new JournalEntryKind.Fields(Map.of("limit", "120.000")), clock.instant());
         }
 

@@ -18,10 +18,12 @@ import onsite.app.RecordedVersion;
 import onsite.app.Server;
 import onsite.app.TestContext;
 import onsite.app.interview.reading.ScriptedReader;
-import onsite.app.platform.store.JournalEntryKind;
-import onsite.app.platform.store.PracticeEntry;
+import onsite.app.platform.attempts.PracticeEntry;
+import onsite.app.platform.attempts.PracticeEntryLog;
+import onsite.app.platform.rounds.Transcript;
+import onsite.app.platform.rounds.TranscriptStore;
 import onsite.app.platform.store.Store;
-import onsite.app.platform.store.Transcript;
+import onsite.app.platform.stories.StoryEntries;
 import onsite.career.story.Story;
 import onsite.coach.memory.Rating;
 import onsite.coach.memory.StudyDay;
@@ -73,10 +75,9 @@ class StoriesTest {
     void removeStories() {
         try (Store store = Store.open(home.resolve("onsite.db"))) {
             store.journal()
-                    .entries(JournalEntryKind.STORY)
+                    .entries(StoryEntries.KIND)
                     .current()
-                    .forEach(saved ->
-                            store.journal().entries(JournalEntryKind.STORY).remove(saved.id(), Instant.now()));
+                    .forEach(saved -> store.journal().entries(StoryEntries.KIND).remove(saved.id(), Instant.now()));
         }
     }
 
@@ -184,8 +185,7 @@ class StoriesTest {
         var time = new TimeRange(0, 900);
         var speech = new SpeechTranscript(List.of(time), List.of(new Utterance(time, words)));
         try (Store store = Store.open(home.resolve("onsite.db"))) {
-            store.journal()
-                    .transcripts()
+            new TranscriptStore(store.journal())
                     .put(
                             subject,
                             new Transcript(began, Transcript.State.DONE, List.of(time), speech, List.of(), List.of()),
@@ -356,8 +356,7 @@ class StoriesTest {
         String id = write(STALE_PRICES);
         try (Store store = Store.open(home.resolve("onsite.db"))) {
             Instant before = Instant.now().minus(Duration.ofDays(20));
-            store.journal()
-                    .done()
+            new PracticeEntryLog(store.journal())
                     .add(PracticeEntry.rated(ExerciseId.of("story:" + id), Rating.GOOD, Duration.ofMinutes(2), before));
         }
         write(with("title", "A newer story"));
@@ -404,7 +403,7 @@ class StoriesTest {
                         .collect(Collectors.toCollection(TreeSet::new));
         try (Store store = Store.open(home.resolve("onsite.db"))) {
             store.journal()
-                    .entries(JournalEntryKind.STORY)
+                    .entries(StoryEntries.KIND)
                     .put("forall", new Story("For all", Map.of(), "", questions), Instant.now());
         }
         assertThat(api.get(session).body()).contains("Your stories for this question: “For all”.");

@@ -11,9 +11,9 @@ import java.util.Random;
 import onsite.app.ApiClient;
 import onsite.app.Server;
 import onsite.app.TestContext;
-import onsite.app.platform.store.JournalEntryKind;
-import onsite.app.platform.store.SessionEventLog.StoredEvent;
-import onsite.app.platform.store.SessionEventLog.StoredSession;
+import onsite.app.platform.session.SessionEventLog;
+import onsite.app.platform.session.SessionEventLog.StoredEvent;
+import onsite.app.platform.session.SessionEventLog.StoredSession;
 import onsite.app.platform.store.Store;
 import onsite.app.platform.store.SubmissionId;
 import org.jsoup.Jsoup;
@@ -58,7 +58,7 @@ final class KataReviewTest {
                     now));
         }
         try (Store store = Store.open(home.resolve("onsite.db"))) {
-            store.journal().sessionEvents(JournalEntryKind.CODE_REVIEW).begin(new StoredSession(ID, said));
+            new SessionEventLog(store.journal(), ReviewEntries.KIND).begin(new StoredSession(ID, said));
         }
     }
 

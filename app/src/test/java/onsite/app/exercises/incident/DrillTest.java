@@ -19,9 +19,8 @@ import onsite.app.TestContent;
 import onsite.app.TestContext;
 import onsite.app.interview.reading.ScriptedReader;
 import onsite.app.platform.command.CommandContext;
-import onsite.app.platform.store.JournalEntryKind;
+import onsite.app.platform.session.SessionEventLog;
 import onsite.app.platform.store.PersonId;
-import onsite.app.platform.store.SessionEventLog;
 import onsite.app.platform.store.Store;
 import onsite.app.platform.store.SubmissionId;
 import onsite.incident.drill.DrillCatalog;
@@ -89,8 +88,7 @@ class DrillTest {
                 Map.of("type", "no-such-type", "second", "-4"),
                 Map.of("type", "seconds", "second", "60", "text", "buy=6/0/0;".repeat(20)));
         try (Store store = Store.open(surroundings().home().database())) {
-            store.journal(PersonId.LOCAL)
-                    .sessionEvents(JournalEntryKind.SHIFT)
+            new SessionEventLog(store.journal(PersonId.LOCAL), ShiftEntries.KIND)
                     .begin(new SessionEventLog.StoredSession(
                             id,
                             entries.stream()

@@ -19,9 +19,10 @@ import onsite.app.TestContext;
 import onsite.app.interview.reading.ScriptedReader;
 import onsite.app.platform.answers.QuestionFinder;
 import onsite.app.platform.modelclient.ChatServer;
-import onsite.app.platform.store.Erasable;
-import onsite.app.platform.store.JournalEntryKind;
+import onsite.app.platform.pasted.PastedQuestion;
+import onsite.app.platform.rounds.ReadingStore;
 import onsite.app.platform.store.Store;
+import onsite.app.platform.store.erasure.Erasable;
 import onsite.exercise.interview.Question;
 import onsite.rubrics.AnswerType;
 import onsite.rubrics.Reading;
@@ -184,7 +185,7 @@ class PastedQuestionsTest {
         String question = send("/paste", Map.of("line", LINE));
         assertThat(page(question).select(".asked-aloud").text())
                 .isEqualTo("Your résumé says, “" + LINE + "” Walk me through that.");
-        var stored = server.store().journal().entries(JournalEntryKind.PASTED_QUESTION);
+        var stored = server.store().journal().entries(PastedQuestion.KIND);
         assertThat(stored.current()).extracting(entry -> entry.body().text()).containsExactly(LINE);
 
         String round = begin(question);
@@ -268,7 +269,8 @@ class PastedQuestionsTest {
         String subject = round.replace("/interview/session/", "round/");
         var readings = new PastedReadings(api);
         readings.read(subject, ScriptedReader.CONVINCED);
-        Reading reading = server.store().journal().readings().find(subject).orElseThrow();
+        Reading reading =
+                new ReadingStore(server.store().journal()).find(subject).orElseThrow();
         assertThat(reading.parts()).extracting(part -> part.answer().type()).containsExactly(AnswerType.ANSWER);
         assertThat(reading.vote())
                 .hasValueSatisfying(vote -> assertThat(vote.isForHiring()).isTrue());
@@ -325,6 +327,6 @@ class PastedQuestionsTest {
 
     private static List<Question> pasted(Store store) {
         return QuestionFinder.pasted(
-                store.journal().entries(JournalEntryKind.PASTED_QUESTION).current());
+                store.journal().entries(PastedQuestion.KIND).current());
     }
 }

@@ -20,9 +20,9 @@ import onsite.app.RecordedCandidate.MovedClock;
 import onsite.app.Server;
 import onsite.app.TestContent;
 import onsite.app.TestContext;
+import onsite.app.interview.advice.AdviceEntries;
 import onsite.app.interview.reading.ScriptedReader;
 import onsite.app.platform.modelclient.ChatServer;
-import onsite.app.platform.store.JournalEntryKind;
 import onsite.app.platform.text.RecordJson;
 import onsite.rubrics.Reader;
 import onsite.rubrics.advice.Coaching;
@@ -215,7 +215,7 @@ class ResumePagesTest {
         new PastedReadings(api).read("round/" + id, ScriptedReader.CONVINCED);
         server.store()
                 .journal()
-                .entries(JournalEntryKind.COACHING)
+                .entries(AdviceEntries.COACHING)
                 .put(
                         id,
                         new Coaching(

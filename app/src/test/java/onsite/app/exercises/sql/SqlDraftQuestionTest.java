@@ -15,6 +15,7 @@ import onsite.app.Server;
 import onsite.app.TestContent;
 import onsite.app.TestContext;
 import onsite.app.platform.rounds.MockEventCodec;
+import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.RoundPlan;
 import onsite.app.platform.store.SessionId;
 import onsite.exercise.ExerciseId;
@@ -83,7 +84,7 @@ class SqlDraftQuestionTest {
         SessionId id = SessionId.next(new SecureRandom());
         RoundPlan plan = RoundPlan.single(RoundType.DOMAIN, new ExerciseId("sql", new Slug(slug)), 60)
                 .withCurrentRules();
-        MockEventCodec.append(server.store().journal().sessions(), id, plan, Instant.now());
+        MockEventCodec.append(new MockEventLog(server.store().journal()), id, plan, Instant.now());
         api.put("/api/v1/drafts/sql:" + slug + "/sql?round=" + id, JSON.writeValueAsString(Map.of("source", source)));
 
         String round = "/interview/session/" + id;

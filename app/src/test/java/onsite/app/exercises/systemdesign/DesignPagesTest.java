@@ -21,12 +21,12 @@ import onsite.app.TestContext;
 import onsite.app.interview.reading.ScriptedReader;
 import onsite.app.platform.rounds.MockEvent;
 import onsite.app.platform.rounds.MockEventCodec;
+import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.MockRoundHistory;
 import onsite.app.platform.rounds.RoundPlan;
-import onsite.app.platform.store.JournalEntryKind;
-import onsite.app.platform.store.MockEventLog;
-import onsite.app.platform.store.SessionEventLog.StoredEvent;
-import onsite.app.platform.store.SessionEventLog.StoredSession;
+import onsite.app.platform.session.SessionEventLog;
+import onsite.app.platform.session.SessionEventLog.StoredEvent;
+import onsite.app.platform.session.SessionEventLog.StoredSession;
 import onsite.app.platform.store.SessionId;
 import onsite.app.platform.store.Store;
 import onsite.app.platform.store.SubmissionId;
@@ -104,7 +104,7 @@ class DesignPagesTest {
         String room = "/design/news-feed/" + id.text();
         post("/design/news-feed", Map.of());
         try (Store store = Store.open(home.resolve("onsite.db"))) {
-            MockEventLog log = store.journal().sessions();
+            MockEventLog log = new MockEventLog(store.journal());
             SessionId round = new MockRoundHistory(log)
                     .about(ExerciseId.of("design:news-feed"))
                     .getLast()
@@ -119,7 +119,7 @@ class DesignPagesTest {
                             Map.of("do", "guess", "guess", "no"))
                     .map(fields -> new StoredEvent(fields, Instant.now()))
                     .toList();
-            store.journal().sessionEvents(JournalEntryKind.DESIGN_INTERVIEW).begin(new StoredSession(id, events));
+            new SessionEventLog(store.journal(), DesignEntries.KIND).begin(new StoredSession(id, events));
         }
         assertThat(page(room))
                 .contains("Nobody could follow.", "Not enough to tell", "asdf asdf")
@@ -255,7 +255,7 @@ class DesignPagesTest {
         SessionId round = SessionId.next(new Random(2));
         RoundPlan plan = RoundPlan.single(RoundType.DESIGN, ExerciseId.of("design:url-shortener"), 60);
         try (Store store = Store.open(home.resolve("onsite.db"))) {
-            MockEventCodec.append(store.journal().sessions(), round, plan.withRubrics(), Instant.now());
+            MockEventCodec.append(new MockEventLog(store.journal()), round, plan.withRubrics(), Instant.now());
         }
 
         String room = post("/design/url-shortener?round=" + round.text(), Map.of());
@@ -449,7 +449,7 @@ class DesignPagesTest {
                 .toList();
         var plan = new RoundPlan(Optional.empty(), 1, RoundType.DESIGN, "Design", 60, items, OptionalDouble.empty());
         try (Store store = Store.open(home.resolve("onsite.db"))) {
-            MockEventCodec.append(store.journal().sessions(), round, plan.withCurrentRules(), Instant.now());
+            MockEventCodec.append(new MockEventLog(store.journal()), round, plan.withCurrentRules(), Instant.now());
         }
         String room = post("/design/url-shortener?round=" + round.text(), Map.of());
         post(room + "/note", Map.of("api", "POST /links"));

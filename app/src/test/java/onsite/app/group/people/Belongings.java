@@ -18,14 +18,14 @@ import java.util.TreeMap;
 import onsite.app.ApiClient;
 import onsite.app.Route;
 import onsite.app.TestGroup;
-import onsite.app.platform.store.AuthToken;
-import onsite.app.platform.store.CardPicture;
-import onsite.app.platform.store.JournalEntryKind;
-import onsite.app.platform.store.Member;
-import onsite.app.platform.store.Role;
-import onsite.app.platform.store.SessionEventLog;
+import onsite.app.exercises.incident.ShiftEntries;
+import onsite.app.platform.cards.CardPicture;
+import onsite.app.platform.rounds.Transcript;
+import onsite.app.platform.rounds.TranscriptStore;
+import onsite.app.platform.session.SessionEventLog;
 import onsite.app.platform.store.SubmissionId;
-import onsite.app.platform.store.Transcript;
+import onsite.app.platform.web.Member;
+import onsite.app.platform.web.Role;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Judgement;
 import onsite.exercise.Language;
@@ -225,10 +225,10 @@ final class Belongings {
         var begun = Map.of("type", "begin", "second", "0", "exercise", "capacity:third-server");
         var ended = Map.of("type", "end", "second", "0", "why", "broken", "text", PRIVATE);
         var journal = group.store().journal(member.person());
-        journal.sessionEvents(JournalEntryKind.SHIFT)
+        new SessionEventLog(journal, ShiftEntries.KIND)
                 .begin(new SessionEventLog.StoredSession(
                         shift, List.of(new SessionEventLog.StoredEvent(begun, Instant.now()))));
-        journal.sessionEvents(JournalEntryKind.SHIFT)
+        new SessionEventLog(journal, ShiftEntries.KIND)
                 .appendAt(shift, 1, new SessionEventLog.StoredEvent(ended, Instant.now()));
         own("/capacity/{slug}/{id}", "/capacity/third-server/" + shift);
     }
@@ -256,9 +256,7 @@ final class Belongings {
         send("/stories/" + story, Map.of("title", PRIVATE, "situation", PRIVATE, "answers", "ownership"));
         own(story, List.of("/stories/{id}", "/story/{slug}"));
         own("/read/{kind}/{id}", "/read/story/" + story);
-        group.store()
-                .journal(member.person())
-                .transcripts()
+        new TranscriptStore(group.store().journal(member.person()))
                 .put("story:" + story, Transcript.without(Instant.now(), Transcript.State.FAILED), Instant.now());
         own("/transcripts/{subject}", "/transcripts/story:" + story);
         own("/speaking/{subject}", "/speaking/story:" + story);
@@ -295,14 +293,14 @@ final class Belongings {
 
     /// The owner even lets teachers see how the assignments go.
     private void account() throws Exception {
-        var tickets = group.store().authTokens();
+        var tickets = new AuthTokenStore(group.store());
         Instant now = Instant.now();
         tickets.issue(AuthToken.Kind.TOKEN, member.person(), PRIVATE, now);
         long token = tickets.of(member.person(), AuthToken.Kind.TOKEN, now)
                 .getFirst()
                 .n();
         own("/account/tokens/{n}", "/account/tokens/" + token);
-        group.store().members().setPassword(member.person(), "owner@example.org", "");
+        new MemberStore(group.store()).setPassword(member.person(), "owner@example.org", "");
         common("/people/{id}", member.id());
         common("/reset/{secret}", "none");
         common("/join/{secret}", tickets.invite(Optional.empty(), Role.MEMBER, "", now));

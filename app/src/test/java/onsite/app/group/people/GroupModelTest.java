@@ -20,7 +20,7 @@ import onsite.app.TestGroup;
 import onsite.app.platform.modelclient.ChatServer;
 import onsite.app.platform.modelclient.LanguageModelSettings;
 import onsite.app.platform.modelclient.LanguageModels;
-import onsite.app.platform.store.Role;
+import onsite.app.platform.web.Role;
 import org.jsoup.Jsoup;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

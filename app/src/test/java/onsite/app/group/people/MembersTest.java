@@ -24,13 +24,12 @@ import onsite.app.Ran;
 import onsite.app.RecordedCandidate;
 import onsite.app.TestContent;
 import onsite.app.TestGroup;
+import onsite.app.exercises.incident.ShiftEntries;
 import onsite.app.interview.friend.Seat;
-import onsite.app.platform.store.JournalEntryKind;
-import onsite.app.platform.store.LoginRateLimiter;
-import onsite.app.platform.store.Member;
-import onsite.app.platform.store.Role;
-import onsite.app.platform.store.SessionEventLog;
+import onsite.app.platform.session.SessionEventLog;
 import onsite.app.platform.store.SubmissionId;
+import onsite.app.platform.web.Member;
+import onsite.app.platform.web.Role;
 import org.jsoup.Jsoup;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -230,7 +229,7 @@ class MembersTest {
         assertThat(one.nobody().get(link).statusCode()).isEqualTo(200);
 
         ApiClient first = one.signedIn("Jun");
-        ApiClient second = other.signedIn(one.store().members().add("Jun", Role.MEMBER, CLOCK.instant()));
+        ApiClient second = other.signedIn(new MemberStore(one.store()).add("Jun", Role.MEMBER, CLOCK.instant()));
         assertThat(second.form("/account/name", Map.of("name", "Jun")).statusCode())
                 .isEqualTo(303);
         assertThat(second.form("/account/name", Map.of("name", " MARA ")).statusCode())
@@ -442,7 +441,7 @@ class MembersTest {
 
     @Test
     void noServerEndsAShopThatAnotherMayBeRunning() throws Exception {
-        var shifts = one.store().journal(member("Otto").person()).sessionEvents(JournalEntryKind.SHIFT);
+        var shifts = new SessionEventLog(one.store().journal(member("Otto").person()), ShiftEntries.KIND);
         SubmissionId id = SubmissionId.next(CLOCK.instant(), new SecureRandom());
         var begun = Map.of("type", "begin", "second", "0", "exercise", "capacity:third-server");
         shifts.begin(new SessionEventLog.StoredSession(
@@ -606,7 +605,7 @@ class MembersTest {
         Member ana = member("Ana Restored");
         String anasPage = page(ana.name());
         String anasJournal = journalOf(one.signedIn(ana));
-        one.store().members().remove(ana.person());
+        new MemberStore(one.store()).remove(ana.person());
         try (var database = DriverManager.getConnection(one.database());
                 var statement = database.createStatement()) {
             statement.execute("select setval(pg_get_serial_sequence('people', 'n'), "

@@ -17,9 +17,8 @@ import no.nav.security.mock.oauth2.token.DefaultOAuth2TokenCallback;
 import onsite.app.ApiClient;
 import onsite.app.Patterns;
 import onsite.app.TestGroup;
-import onsite.app.platform.store.ClassroomStore;
-import onsite.app.platform.store.Member;
-import onsite.app.platform.store.Role;
+import onsite.app.platform.web.Member;
+import onsite.app.platform.web.Role;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -63,7 +62,7 @@ class SingleSignOnTest {
     }
 
     private static String invitation() {
-        return one.store().authTokens().invite(Optional.empty(), Role.TEACHER, "", Instant.now());
+        return new AuthTokenStore(one.store()).invite(Optional.empty(), Role.TEACHER, "", Instant.now());
     }
 
     private static void expect(String subject, Map<String, Object> claims) {
@@ -113,14 +112,13 @@ class SingleSignOnTest {
     @Test
     void aNameThatIsTakenGetsANumberAndAMemberCanJoinAClass() throws Exception {
         Member teacher = one.member("Noor", Role.TEACHER);
-        String asMember = one.store().authTokens().invite(Optional.empty(), Role.MEMBER, "", Instant.now());
+        String asMember = new AuthTokenStore(one.store()).invite(Optional.empty(), Role.MEMBER, "", Instant.now());
         expect("5001", Map.of("name", "NOOR"));
         assertThat(account(leave("invitation=" + asMember).arrive())).contains("NOOR (2)");
 
         var classrooms = new ClassroomStore(one.store());
         classrooms.add("Monday");
-        String toClass = one.store()
-                .authTokens()
+        String toClass = new AuthTokenStore(one.store())
                 .invite(teacher.person(), classrooms.all().getFirst(), "", Instant.now());
         expect("5001", Map.of("name", "NOOR"));
         assertThat(account(leave("invitation=" + toClass).arrive())).contains("NOOR (2)");
@@ -149,7 +147,7 @@ class SingleSignOnTest {
 
     @Test
     void anAnswerOnlyCountsInTheBrowserThatAsked() throws Exception {
-        List<Member> before = one.store().members().all();
+        List<Member> before = new MemberStore(one.store()).all();
         String query = "invitation=" + invitation();
         Returning mine = leave(query);
         Returning theirs = leave(query);
@@ -165,7 +163,7 @@ class SingleSignOnTest {
                 .isEqualTo(502);
         ApiClient.assertProblem(
                 new Returning(mine.cookie(), mine.path().replace("code=", "error=")).arrive(), 403, "canceled");
-        assertThat(one.store().members().all()).isEqualTo(before);
+        assertThat(new MemberStore(one.store()).all()).isEqualTo(before);
     }
 
     @Test

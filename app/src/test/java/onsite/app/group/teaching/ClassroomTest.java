@@ -8,7 +8,8 @@ import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import onsite.app.ApiClient;
-import onsite.app.platform.store.ClassroomStore;
+import onsite.app.group.people.ClassroomStore;
+import onsite.app.group.people.MemberStore;
 import onsite.exercise.Verdict;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -71,8 +72,8 @@ class ClassroomTest extends TeachingFixture {
 
     @Test
     void aRosterEnrollsMembersAndInvitesTheOthersOnce() throws Exception {
-        store.members().setPassword(person("Ada"), "ada@x.example", "");
-        store.members().setPassword(person("Cy Wu"), "private@x.example", "");
+        new MemberStore(store).setPassword(person("Ada"), "ada@x.example", "");
+        new MemberStore(store).setPassword(person("Cy Wu"), "private@x.example", "");
         ApiClient cy = group.signedIn("Cy Wu");
         person("Ben Díaz");
         String n = classOf("Roster");
@@ -185,6 +186,6 @@ class ClassroomTest extends TeachingFixture {
     }
 
     private static String id(String name) {
-        return store.members().find(person(name)).orElseThrow().id();
+        return new MemberStore(store).find(person(name)).orElseThrow().id();
     }
 }

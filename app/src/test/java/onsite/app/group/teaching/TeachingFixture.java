@@ -16,14 +16,15 @@ import java.util.Random;
 import java.util.TreeMap;
 import onsite.app.ApiClient;
 import onsite.app.TestGroup;
-import onsite.app.platform.store.AssignmentStore;
-import onsite.app.platform.store.ClassroomStore;
+import onsite.app.group.people.ClassroomStore;
+import onsite.app.group.people.MemberStore;
+import onsite.app.platform.schedule.AssignmentStore;
 import onsite.app.platform.store.GroupScope;
 import onsite.app.platform.store.PersonId;
-import onsite.app.platform.store.Role;
 import onsite.app.platform.store.Store;
 import onsite.app.platform.store.SubmissionId;
 import onsite.app.platform.web.Html;
+import onsite.app.platform.web.Role;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Judgement;
 import onsite.exercise.Language;
@@ -71,9 +72,10 @@ abstract class TeachingFixture {
         assignments.dueSince(LocalDate.EPOCH).forEach(old -> assignments.setWithdrawn(old.n(), true));
         var classrooms = new ClassroomStore(store);
         classrooms.all().forEach(old -> classrooms.remove(old.n()));
-        store.members().all().stream()
-                .filter(member -> !member.name().equals("Mara"))
-                .forEach(member -> store.members().remove(member.person()));
+        new MemberStore(store)
+                .all().stream()
+                        .filter(member -> !member.name().equals("Mara"))
+                        .forEach(member -> new MemberStore(store).remove(member.person()));
     }
 
     /// The HTML of the first panel on Today.

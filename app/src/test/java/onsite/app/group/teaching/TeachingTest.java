@@ -12,14 +12,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import onsite.app.ApiClient;
+import onsite.app.platform.attempts.PracticeEntry;
+import onsite.app.platform.attempts.PracticeEntryLog;
 import onsite.app.platform.rounds.InterviewLoopState;
-import onsite.app.platform.store.Assignment;
+import onsite.app.platform.rounds.MockEventLog;
+import onsite.app.platform.schedule.Assignment;
+import onsite.app.platform.schedule.StoredInterviewTarget;
 import onsite.app.platform.store.Journal;
-import onsite.app.platform.store.JournalEntryKind;
-import onsite.app.platform.store.PracticeEntry;
-import onsite.app.platform.store.Role;
 import onsite.app.platform.store.SessionId;
-import onsite.app.platform.store.StoredInterviewTarget;
+import onsite.app.platform.web.Role;
 import onsite.coach.memory.Rating;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
@@ -171,7 +172,7 @@ class TeachingTest extends TeachingFixture {
             each.getValue().form("/mocks", Map.of("company", "startups", "level", "senior", "seed", "7"));
         }
         assertThat(text(teacher.get("/teaching"))).isEqualTo(before);
-        assertThat(assignments.shared().people()).containsExactly(person("Ada"));
+        assertThat(AssignmentProgressQueries.shared(assignments).people()).containsExactly(person("Ada"));
 
         answer(refusing, "yes");
         assertThat(text(teacher.get("/teaching")))
@@ -243,7 +244,7 @@ class TeachingTest extends TeachingFixture {
         sharing("Ada");
         PracticeEntry done = finish("Ada", "drill:every-other-customer");
         assertThat(text(teacher.get("/teaching"))).contains("1 done");
-        journal("Ada").done().takeBack(done, later());
+        new PracticeEntryLog(journal("Ada")).takeBack(done, later());
         assertThat(text(teacher.get("/teaching"))).contains("Nothing yet from 1");
     }
 
@@ -445,17 +446,17 @@ class TeachingTest extends TeachingFixture {
     }
 
     private static StoredInterviewTarget target(String name) {
-        return journal(name).entries(JournalEntryKind.TARGET).only().orElseThrow();
+        return journal(name).entries(StoredInterviewTarget.KIND).only().orElseThrow();
     }
 
     private static InterviewLoopState loop(String path) {
         var id = new SessionId(path.substring("/mocks/".length()));
-        return InterviewLoopState.of(journal("Ada").sessions().of(id)).orElseThrow();
+        return InterviewLoopState.of(new MockEventLog(journal("Ada")).of(id)).orElseThrow();
     }
 
     private PracticeEntry finish(String name, String exercise) {
         PracticeEntry done = PracticeEntry.rated(ExerciseId.of(exercise), Rating.AGAIN, Duration.ofMinutes(9), later());
-        journal(name).done().add(done);
+        new PracticeEntryLog(journal(name)).add(done);
         return done;
     }
 }

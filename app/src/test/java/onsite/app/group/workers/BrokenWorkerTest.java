@@ -23,8 +23,9 @@ import onsite.app.ServerProcess;
 import onsite.app.SmallDisk;
 import onsite.app.TestContent;
 import onsite.app.TestGroup;
-import onsite.app.platform.store.Role;
 import onsite.app.platform.store.SubmissionId;
+import onsite.app.platform.submissions.JudgeJobQueue;
+import onsite.app.platform.web.Role;
 import onsite.exercise.Judgement;
 import onsite.exercise.Language;
 import onsite.exercise.Verdict;
@@ -137,7 +138,7 @@ class BrokenWorkerTest {
     }
 
     private Verdict verdict(SubmissionId id) throws InterruptedException {
-        while (group.store().jobs().has(id)) {
+        while (new JudgeJobQueue(group.store()).has(id)) {
             Thread.sleep(50);
         }
         return judgement(id).orElseThrow().verdict();

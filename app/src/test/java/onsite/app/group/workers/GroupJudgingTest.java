@@ -19,7 +19,8 @@ import onsite.app.ApiClient;
 import onsite.app.ServerProcess;
 import onsite.app.TestContent;
 import onsite.app.TestGroup;
-import onsite.app.platform.store.Role;
+import onsite.app.platform.submissions.ServerHeartbeatRegistry;
+import onsite.app.platform.web.Role;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -159,7 +160,7 @@ class GroupJudgingTest {
                 worker.destroy();
                 worker.waitFor();
             }
-            assertThat(group.store().machines().living()).allMatch(each -> each.cores() == 0);
+            assertThat(new ServerHeartbeatRegistry(group.store()).living()).allMatch(each -> each.cores() == 0);
         }
     }
 

@@ -29,12 +29,14 @@ import onsite.app.platform.refusal.RefusalException;
 import onsite.app.platform.store.DatabaseDownException;
 import onsite.app.platform.store.Databases;
 import onsite.app.platform.store.GroupScope;
-import onsite.app.platform.store.JudgeJobQueue.Job;
 import onsite.app.platform.store.PersonId;
 import onsite.app.platform.store.Store;
 import onsite.app.platform.store.StoreException;
 import onsite.app.platform.store.SubmissionId;
+import onsite.app.platform.submissions.JudgeJobQueue;
+import onsite.app.platform.submissions.JudgeJobQueue.Job;
 import onsite.app.platform.submissions.JudgingMetrics;
+import onsite.app.platform.submissions.ServerHeartbeatRegistry;
 import onsite.app.platform.submissions.SubmissionEvent;
 import onsite.app.platform.submissions.SubmissionService;
 import onsite.app.platform.submissions.TestGraders;
@@ -193,7 +195,7 @@ class JudgeWorkerTest {
         worker();
         assertThat(accept()).isEqualTo("Ada 1");
         Run second = runs.take();
-        assertThat(store.jobs().all()).filteredOn(Job::taken).hasSize(1);
+        assertThat(new JudgeJobQueue(store).all()).filteredOn(Job::taken).hasSize(1);
 
         submit(ben, "Ben 1");
         submit(ben, "Ben 2");
@@ -212,14 +214,14 @@ class JudgeWorkerTest {
 
         assertThat(accept()).isEqualTo("fits");
         assertThat(verdict(fitting)).isEqualTo(Verdict.ACCEPTED);
-        store.jobs().adopt(BuildFingerprint.of(content).text());
-        assertThat(store.jobs().all())
+        new JudgeJobQueue(store).adopt(BuildFingerprint.of(content).text());
+        assertThat(new JudgeJobQueue(store).all())
                 .filteredOn(job -> job.stranded() && !job.taken())
                 .extracting(Job::id)
                 .containsExactly(foreign, go);
 
         older.close();
-        store.jobs().adopt(BuildFingerprint.of(content).text());
+        new JudgeJobQueue(store).adopt(BuildFingerprint.of(content).text());
         assertThat(accept()).isEqualTo("older content");
     }
 
@@ -263,13 +265,13 @@ class JudgeWorkerTest {
         assertThat(verdict(unlucky)).isEqualTo(Verdict.ACCEPTED);
         assertThat(verdict(deadly)).isEqualTo(Verdict.JUDGE_ERROR);
         assertThat(runs).isEmpty();
-        assertThat(store.jobs().all()).isEmpty();
+        assertThat(new JudgeJobQueue(store).all()).isEmpty();
     }
 
     @Test
     void aVerdictNeverChanges() {
         SubmissionId id = submit(ada, "judged twice");
-        store.jobs().announce(id, Judgements.wrong(), Instant.EPOCH);
+        new JudgeJobQueue(store).announce(id, Judgements.wrong(), Instant.EPOCH);
         var tries = new AtomicInteger();
         worker(store, (_, _, _) -> {
             if (tries.incrementAndGet() == 1) {
@@ -289,7 +291,7 @@ class JudgeWorkerTest {
         runs.take();
         first.close();
         running.remove(first);
-        assertThat(store.jobs().all()).noneMatch(Job::taken);
+        assertThat(new JudgeJobQueue(store).all()).noneMatch(Job::taken);
 
         worker();
         accept();
@@ -397,7 +399,8 @@ class JudgeWorkerTest {
         assertThat(verdict(submit(ada, "fills the disk"))).isEqualTo(Verdict.JUDGE_ERROR);
         assertThat(tries).hasValue(WorkerHealth.RETURNS_MAX + 1);
         assertThat(verdict(submit(ben, "harmless"))).isEqualTo(Verdict.ACCEPTED);
-        assertThat(store.machines().living()).allMatch(each -> each.faults().isEmpty());
+        assertThat(new ServerHeartbeatRegistry(store).living())
+                .allMatch(each -> each.faults().isEmpty());
     }
 
     @Test
@@ -429,11 +432,11 @@ class JudgeWorkerTest {
                 GroupScope.EVERYTHING,
                 () -> IntStream.rangeClosed(1, 210).forEach(i -> imported(ada, "Ada's old " + i)));
         imported(ben, "Ben's old 1");
-        store.jobs().addImported(BuildFingerprint.of(content).text());
+        new JudgeJobQueue(store).addImported(BuildFingerprint.of(content).text());
         submit(ada, "Ada 1");
         submit(ben, "Ben 1");
         submit(ben, "Ben 2");
-        assertThat(store.jobs().all())
+        assertThat(new JudgeJobQueue(store).all())
                 .hasSize(214)
                 .filteredOn(job -> !job.id().wasImported())
                 .extracting(Job::ahead)
@@ -466,7 +469,7 @@ class JudgeWorkerTest {
 
         assertThat(accept()).isEqualTo("live");
         assertThat(verdict(live)).isEqualTo(Verdict.ACCEPTED);
-        assertThat(store.jobs().all()).filteredOn(Job::taken).hasSize(1);
+        assertThat(new JudgeJobQueue(store).all()).filteredOn(Job::taken).hasSize(1);
         first.end(Judgements.accepted());
         assertThat(accept()).isEqualTo("old");
     }
@@ -474,7 +477,7 @@ class JudgeWorkerTest {
     @Test
     void aRestartFindsImportsWithoutAJobButNotWithdrawnOnes() throws Exception {
         SubmissionId undone = imported(ada, "undone");
-        store.jobs().addImported(BuildFingerprint.of(content).text());
+        new JudgeJobQueue(store).addImported(BuildFingerprint.of(content).text());
         store.submissions().withdraw(undone);
         SubmissionId left = imported(ada, "left");
 
@@ -483,7 +486,7 @@ class JudgeWorkerTest {
 
         assertThat(accept()).isEqualTo("left");
         assertThat(verdict(left)).isEqualTo(Verdict.ACCEPTED);
-        assertThat(store.jobs().all()).isEmpty();
+        assertThat(new JudgeJobQueue(store).all()).isEmpty();
         assertThat(store.submissions().owed()).isEmpty();
     }
 }

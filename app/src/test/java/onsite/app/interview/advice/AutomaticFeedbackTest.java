@@ -14,11 +14,10 @@ import onsite.app.TestGroup;
 import onsite.app.interview.reading.ScriptedReader;
 import onsite.app.interview.room.RoundClient;
 import onsite.app.platform.modelclient.ChatServer;
-import onsite.app.platform.store.Erasable;
-import onsite.app.platform.store.ExerciseNote;
+import onsite.app.platform.registry.ExerciseNote;
 import onsite.app.platform.store.Journal;
-import onsite.app.platform.store.JournalEntryKind;
-import onsite.app.platform.store.Role;
+import onsite.app.platform.store.erasure.Erasable;
+import onsite.app.platform.web.Role;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.AfterEach;
@@ -149,8 +148,7 @@ class AutomaticFeedbackTest {
             connect(rounds);
             agree(rounds, rounds.withStory("I moved our jobs to a queue."));
             Journal journal = server.store().journal();
-            journal.entries(JournalEntryKind.NOTE)
-                    .put("problem:two-sum", new ExerciseNote("Hash it."), clock.instant());
+            journal.entries(ExerciseNote.KIND).put("problem:two-sum", new ExerciseNote("Hash it."), clock.instant());
             model.behave(request -> {
                 if (request.text().contains("## The findings")) {
                     journal.erasures().erase(Erasable.Type.NOTE, "problem:two-sum", clock.instant());

@@ -23,18 +23,21 @@ import onsite.app.FeatureRegistry;
 import onsite.app.RoundSample;
 import onsite.app.Server;
 import onsite.app.TestContent;
+import onsite.app.exercises.systemdesign.DesignEntries;
 import onsite.app.platform.context.Feature;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.registry.ExerciseStage;
 import onsite.app.platform.roundformats.Room;
 import onsite.app.platform.roundformats.RoundFormat;
+import onsite.app.platform.rounds.KeptRound;
 import onsite.app.platform.rounds.MockEventCodec;
+import onsite.app.platform.rounds.MockEventLog;
+import onsite.app.platform.rounds.RoundEntries;
 import onsite.app.platform.rounds.RoundPlan;
+import onsite.app.platform.session.SessionEventLog;
+import onsite.app.platform.session.SessionEventLog.StoredEvent;
+import onsite.app.platform.session.SessionEventLog.StoredSession;
 import onsite.app.platform.store.Journal;
-import onsite.app.platform.store.JournalEntryKind;
-import onsite.app.platform.store.MockEventLog;
-import onsite.app.platform.store.SessionEventLog.StoredEvent;
-import onsite.app.platform.store.SessionEventLog.StoredSession;
 import onsite.app.platform.store.SessionId;
 import onsite.app.platform.store.SubmissionId;
 import onsite.exercise.ExerciseId;
@@ -175,7 +178,7 @@ abstract class ConversationPlayer {
         }
 
         private void append(RoundPlan plan) {
-            MockEventCodec.append(journal.sessions(), id, plan.withCurrentRules(), clock.instant());
+            MockEventCodec.append(new MockEventLog(journal), id, plan.withCurrentRules(), clock.instant());
         }
 
         private RoundSample sample() throws IOException {
@@ -204,12 +207,13 @@ abstract class ConversationPlayer {
         }
 
         private int latestMessage() {
-            return journal.sessions().of(id).stream()
-                    .filter(event ->
-                            event.kind() == MockEventLog.Kind.ASKED || event.kind() == MockEventLog.Kind.APPROACH)
-                    .mapToInt(MockEventLog.Event::seq)
-                    .max()
-                    .orElse(0);
+            return new MockEventLog(journal)
+                    .of(id).stream()
+                            .filter(event -> event.kind() == MockEventLog.Kind.ASKED
+                                    || event.kind() == MockEventLog.Kind.APPROACH)
+                            .mapToInt(MockEventLog.Event::seq)
+                            .max()
+                            .orElse(0);
         }
 
         private String code(Map<String, String> fields) throws IOException {
@@ -267,7 +271,7 @@ abstract class ConversationPlayer {
         List<String> events() {
             List<String> events = new ArrayList<>();
             String reading = "";
-            for (MockEventLog.Event event : journal.sessions().of(id)) {
+            for (MockEventLog.Event event : new MockEventLog(journal).of(id)) {
                 JsonNode body = event.body();
                 String message = reading.isEmpty()
                         ? words(event.kind().id(), body.path("intent").asText(), costs(body))
@@ -300,7 +304,7 @@ abstract class ConversationPlayer {
 
         @Override
         String score() {
-            return journal.roundResults().all(id.text()).stream()
+            return journal.results(KeptRound.KIND).all(id.text()).stream()
                     .map(kept -> kept.result())
                     .map(result -> words(
                             "points",
@@ -334,7 +338,7 @@ abstract class ConversationPlayer {
                     "groundwork", "yes",
                     "reader", "yes",
                     "conversation", "yes");
-            journal.sessionEvents(JournalEntryKind.DESIGN_INTERVIEW)
+            new SessionEventLog(journal, DesignEntries.KIND)
                     .begin(new StoredSession(id, List.of(new StoredEvent(begin, clock.instant()))));
         }
 
@@ -354,10 +358,11 @@ abstract class ConversationPlayer {
 
         @Override
         List<String> events() {
-            return journal.sessionEvents(JournalEntryKind.DESIGN_INTERVIEW).find(id).orElseThrow().events().stream()
-                    .skip(1)
-                    .map(event -> describe(event.fields()))
-                    .toList();
+            return new SessionEventLog(journal, DesignEntries.KIND)
+                    .find(id).orElseThrow().events().stream()
+                            .skip(1)
+                            .map(event -> describe(event.fields()))
+                            .toList();
         }
 
         private static String describe(Map<String, String> event) {
@@ -375,7 +380,8 @@ abstract class ConversationPlayer {
 
         @Override
         String score() {
-            var score = journal.sessionScores().all(id.text()).getFirst();
+            var score =
+                    journal.results(RoundEntries.SESSION_SCORE).all(id.text()).getFirst();
             return words(
                     "points",
                     score.rows().stream().map(row -> row.points()).toList(),

@@ -28,6 +28,7 @@ import onsite.app.platform.roundformats.Room;
 import onsite.app.platform.roundformats.RoundFormat;
 import onsite.app.platform.roundformats.RoundFormats;
 import onsite.app.platform.rounds.MockEventCodec;
+import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.RoundPlan;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.store.SessionId;
@@ -150,7 +151,7 @@ class InterviewContractTest {
             exercise = new ExerciseId(format.kind(), new Slug(sample.slug()));
             isProblem = exercise.is(ExerciseId.PROBLEM);
             RoundPlan plan = RoundPlan.single(format.countsAs(), exercise, 60).withCurrentRules();
-            MockEventCodec.append(server.store().journal().sessions(), id, plan, Instant.now());
+            MockEventCodec.append(new MockEventLog(server.store().journal()), id, plan, Instant.now());
             room = format.room() instanceof Room.OwnPage
                     ? post(ExerciseRegistry.address(exercise) + "?round=" + id, Map.of("language", "python"))
                     : "";
@@ -180,7 +181,7 @@ class InterviewContractTest {
             }
             String debrief = end();
             assertThat(debrief).contains("/read/round/" + id, "The help you got", "for the code alone");
-            assertThat(RoundState.of(server.store().journal().sessions().of(id))
+            assertThat(RoundState.of(new MockEventLog(server.store().journal()).of(id))
                             .orElseThrow()
                             .isRevealed())
                     .as("a loop would go on")

@@ -14,15 +14,21 @@ import java.util.stream.Stream;
 import onsite.app.ApiClient;
 import onsite.app.Server;
 import onsite.app.TestContext;
+import onsite.app.exercises.systemdesign.DesignEntries;
+import onsite.app.interview.mock.CodeSnapshots;
 import onsite.app.platform.compat.RuleVersion;
+import onsite.app.platform.modelclient.StoredRemark;
 import onsite.app.platform.rounds.MockEvent;
 import onsite.app.platform.rounds.MockEventCodec;
+import onsite.app.platform.rounds.MockEventLog;
+import onsite.app.platform.rounds.RoundEntries;
 import onsite.app.platform.rounds.RoundPlan;
 import onsite.app.platform.rounds.RoundState;
+import onsite.app.platform.session.SessionEventLog;
+import onsite.app.platform.session.SessionEventLog.StoredEvent;
+import onsite.app.platform.session.SessionEventLog.StoredSession;
 import onsite.app.platform.store.Journal;
 import onsite.app.platform.store.JournalEntryKind;
-import onsite.app.platform.store.SessionEventLog.StoredEvent;
-import onsite.app.platform.store.SessionEventLog.StoredSession;
 import onsite.app.platform.store.SessionId;
 import onsite.app.platform.store.SubmissionId;
 import onsite.exercise.ExerciseId;
@@ -72,7 +78,7 @@ class StoredConversationTest {
     }
 
     private void add(MockEvent event) {
-        MockEventCodec.append(journal.sessions(), id, event, Instant.now());
+        MockEventCodec.append(new MockEventLog(journal), id, event, Instant.now());
     }
 
     private static void post(String address, Map<String, String> fields) throws Exception {
@@ -89,7 +95,7 @@ class StoredConversationTest {
     }
 
     private RoundState state() {
-        return RoundState.of(journal.sessions().of(id)).orElseThrow();
+        return RoundState.of(new MockEventLog(journal).of(id)).orElseThrow();
     }
 
     private static Document page(String address) throws Exception {
@@ -97,7 +103,7 @@ class StoredConversationTest {
     }
 
     private static List<String> saved(String conversation) {
-        return journal.savedLines().all(conversation).stream()
+        return journal.results(RoundEntries.LINES).all(conversation).stream()
                 .flatMap(entry -> entry.lines().stream())
                 .map(line -> line.line().words())
                 .toList();
@@ -107,7 +113,7 @@ class StoredConversationTest {
     void aLineKeepsItsWordsOnceItsSaid() throws Exception {
         add(RoundPlan.single(TWO_SUM, 45).withCurrentRules());
         var opening = SaidLine.scripted(0, "opening", Reply.of(Move.OPEN, "These were the words back then."));
-        journal.savedLines()
+        journal.results(RoundEntries.LINES)
                 .keep(state().conversation(0), new SavedLines(0, List.of(opening)), _ -> false, Instant.now());
         post(round + "/hint", Map.of("item", "0"));
 
@@ -137,7 +143,7 @@ class StoredConversationTest {
     private String codeAt(int turn) {
         return String.join(
                 "",
-                journal.codeSnapshots()
+                new CodeSnapshots(journal)
                         .at(state().conversation(0), turn)
                         .files()
                         .values());
@@ -161,7 +167,7 @@ class StoredConversationTest {
         add(RoundPlan.single(TWO_SUM, 45));
         add(new MockEvent.Approach(0, "I'd try every pair with two loops.", new Costs("n^2", "1"), Optional.empty()));
         var remark = new JournalEntryKind.Fields(Map.of("turn", "1", "model", "tiny", "text", "Which work repeats?"));
-        journal.entries(JournalEntryKind.REMARK).append(state().conversation(0), remark, Instant.now());
+        journal.entries(StoredRemark.KIND).append(state().conversation(0), remark, Instant.now());
 
         say("Can I have a hint?");
 
@@ -185,9 +191,9 @@ class StoredConversationTest {
         for (MockEvent event : List.of(
                 RoundPlan.single(TWO_SUM, 45).withRubrics(),
                 new MockEvent.Ended(OptionalInt.empty(), OptionalInt.empty()))) {
-            MockEventCodec.append(journal.sessions(), earlier, event, Instant.now());
+            MockEventCodec.append(new MockEventLog(journal), earlier, event, Instant.now());
         }
-        assertThat(RoundState.of(journal.sessions().of(earlier))
+        assertThat(RoundState.of(new MockEventLog(journal).of(earlier))
                         .orElseThrow()
                         .plan()
                         .rules())
@@ -212,7 +218,7 @@ class StoredConversationTest {
                         Map.of("do", "go", "step", "estimate"))
                 .map(fields -> new StoredEvent(fields, Instant.now()))
                 .toList();
-        journal.sessionEvents(JournalEntryKind.DESIGN_INTERVIEW).begin(new StoredSession(session, events));
+        new SessionEventLog(journal, DesignEntries.KIND).begin(new StoredSession(session, events));
         String room = "/design/url-shortener/" + session.text();
 
         post(room + "/say", Map.of("text", "3 million a day times 101 over 86,400 is about 3,500 a second."));

@@ -21,6 +21,7 @@ import onsite.app.TestContent;
 import onsite.app.TestContext;
 import onsite.app.interview.reading.ScriptedReader;
 import onsite.app.platform.rounds.MockEventCodec;
+import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.RoundPlan;
 import onsite.app.platform.store.SessionId;
 import onsite.coach.readiness.RoundReadiness;
@@ -96,7 +97,7 @@ class EarnedPraiseTest {
             CLOCK.pass(Duration.ofDays(1));
             var round = new Round(SessionId.next(RANDOM));
             MockEventCodec.append(
-                    server.store().journal().sessions(),
+                    new MockEventLog(server.store().journal()),
                     round.id,
                     RoundPlan.single(type, ExerciseId.of(exercise), 45).withCurrentRules(),
                     CLOCK.instant());

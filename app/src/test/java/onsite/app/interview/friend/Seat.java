@@ -17,7 +17,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Predicate;
 import onsite.app.ApiClient;
-import onsite.app.platform.store.TextChangeSet;
 import org.jspecify.annotations.Nullable;
 
 /// One of the two in a round with a friend, over HTTP.

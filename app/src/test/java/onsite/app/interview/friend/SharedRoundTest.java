@@ -25,7 +25,6 @@ import onsite.app.TestContext;
 import onsite.app.TestGroup;
 import onsite.app.platform.command.CommandContext;
 import onsite.app.platform.drawing.DesignCanvas;
-import onsite.app.platform.store.TextChangeSet;
 import onsite.app.platform.web.Markdown;
 import onsite.exercise.InterviewerNotes;
 import onsite.exercise.Slug;

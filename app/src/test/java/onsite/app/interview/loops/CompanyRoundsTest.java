@@ -24,6 +24,7 @@ import onsite.app.TestContent;
 import onsite.app.TestContext;
 import onsite.app.platform.rounds.MockEvent;
 import onsite.app.platform.rounds.MockEventCodec;
+import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.RoundPlan;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.store.SessionId;
@@ -88,7 +89,7 @@ class CompanyRoundsTest {
     private static RoundState state(String address) {
         SessionId id =
                 SessionId.of(address.substring(address.lastIndexOf('/') + 1)).orElseThrow();
-        return RoundState.of(server.store().journal().sessions().of(id)).orElseThrow();
+        return RoundState.of(new MockEventLog(server.store().journal()).of(id)).orElseThrow();
     }
 
     private static String code(int item, String source) throws Exception {
@@ -101,7 +102,7 @@ class CompanyRoundsTest {
         var problem = new RoundPlan.Item(RoundType.CODING, ExerciseId.of("subarray-sum"), 45, true, false);
         var plan = new RoundPlan(
                 Optional.empty(), 1, RoundType.CODING, "Coding", 45, List.of(problem), OptionalDouble.empty());
-        MockEventCodec.append(server.store().journal().sessions(), id, plan.withCurrentRules(), CLOCK.instant());
+        MockEventCodec.append(new MockEventLog(server.store().journal()), id, plan.withCurrentRules(), CLOCK.instant());
         String round = "/interview/session/" + id;
         post(
                 round + "/ask",
@@ -219,7 +220,8 @@ class CompanyRoundsTest {
     void aComplexityThatOvertakesTheVerdictIsAnAnswer() throws Exception {
         String round = solvedWithoutRuns(TRACE, "2");
         var whileJudging = new MockEvent.Approach(0, "O(n) time and space.", new Costs("n", "n"), Optional.empty());
-        MockEventCodec.append(server.store().journal().sessions(), state(round).id(), whileJudging, CLOCK.instant());
+        MockEventCodec.append(
+                new MockEventLog(server.store().journal()), state(round).id(), whileJudging, CLOCK.instant());
 
         assertThat(debrief(round))
                 .contains("Your code is right")

@@ -14,8 +14,10 @@ import onsite.app.RecordedCandidate.MovedClock;
 import onsite.app.Server;
 import onsite.app.TestContent;
 import onsite.app.TestContext;
+import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.MockRoundHistory;
 import onsite.app.platform.rounds.RoundState;
+import onsite.app.platform.schedule.ApplicationStore;
 import onsite.app.platform.store.SubmissionId;
 import onsite.career.application.Application;
 import onsite.career.application.Preparation;
@@ -73,16 +75,16 @@ class InventedRoundsTest {
     }
 
     private static RoundState newest() {
-        return new MockRoundHistory(server.store().journal().sessions()).open().getLast();
+        return new MockRoundHistory(new MockEventLog(server.store().journal()))
+                .open()
+                .getLast();
     }
 
     private static String invent(LoopPhase phase, RoundType type, int minutes, int questions) {
         String company = String.join("-", phase.id(), type.id(), String.valueOf(minutes), String.valueOf(questions));
         var round = new Preparation.OwnRound(phase, type, "", minutes, questions);
         Application application = Application.to(company, "").with(Preparation.NONE.withRounds(phase, List.of(round)));
-        server.store()
-                .journal()
-                .applications()
+        new ApplicationStore(server.store().journal())
                 .begin(SubmissionId.next(CLOCK.instant(), RANDOM), application, Optional.empty(), CLOCK.instant());
         return company;
     }

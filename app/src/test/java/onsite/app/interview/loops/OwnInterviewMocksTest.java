@@ -14,6 +14,7 @@ import onsite.app.RecordedCandidate.MovedClock;
 import onsite.app.Server;
 import onsite.app.TestContent;
 import onsite.app.TestContext;
+import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.MockRoundHistory;
 import onsite.app.platform.rounds.RoundPlan;
 import onsite.app.platform.rounds.UnfinishedMocks;
@@ -85,7 +86,7 @@ class OwnInterviewMocksTest {
     }
 
     private MockRoundHistory history() {
-        return new MockRoundHistory(server.store().journal().sessions());
+        return new MockRoundHistory(new MockEventLog(server.store().journal()));
     }
 
     private RoundPlan single(String type) throws Exception {

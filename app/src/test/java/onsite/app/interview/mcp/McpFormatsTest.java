@@ -29,6 +29,7 @@ import onsite.app.platform.roundformats.Room;
 import onsite.app.platform.roundformats.RoundFormat;
 import onsite.app.platform.roundformats.RoundFormats;
 import onsite.app.platform.rounds.MockEventCodec;
+import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.RoundPlan;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.store.SessionId;
@@ -195,7 +196,7 @@ class McpFormatsTest {
             sample = RoundSample.of(name);
             exercise = new ExerciseId(format.kind(), new Slug(sample.slug()));
             RoundPlan plan = RoundPlan.single(format.countsAs(), exercise, 60).withCurrentRules();
-            MockEventCodec.append(server.store().journal().sessions(), id, plan, Instant.now());
+            MockEventCodec.append(new MockEventLog(server.store().journal()), id, plan, Instant.now());
             room = format.room() instanceof Room.OwnPage
                     ? post(ExerciseRegistry.address(exercise) + "?round=" + id, Map.of("language", "python"))
                     : "";
@@ -208,7 +209,8 @@ class McpFormatsTest {
         }
 
         RoundState state() {
-            return RoundState.of(server.store().journal().sessions().of(id)).orElseThrow();
+            return RoundState.of(new MockEventLog(server.store().journal()).of(id))
+                    .orElseThrow();
         }
 
         String page() throws Exception {

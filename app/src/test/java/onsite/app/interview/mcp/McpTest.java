@@ -29,6 +29,7 @@ import onsite.app.TestContext;
 import onsite.app.exercises.coding.pasting.ScriptedReplies;
 import onsite.app.interview.reading.ScriptedReader;
 import onsite.app.interview.tutor.TutorFixture;
+import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.store.SessionId;
 import onsite.app.platform.store.Store;
@@ -392,8 +393,7 @@ class McpTest {
     private static void code(Round round, int item, String screen) throws Exception {
         Path problem;
         try (Store store = Store.open(home.resolve("onsite.db"))) {
-            RoundState state = RoundState.of(store.journal()
-                            .sessions()
+            RoundState state = RoundState.of(new MockEventLog(store.journal())
                             .of(SessionId.of(round.id()).orElseThrow()))
                     .orElseThrow();
             problem = TestContent.FEW.resolve(

@@ -28,12 +28,14 @@ import onsite.app.TestContext;
 import onsite.app.platform.modelclient.ChatServer;
 import onsite.app.platform.rounds.MockEvent;
 import onsite.app.platform.rounds.MockEventCodec;
+import onsite.app.platform.rounds.MockEventLog;
+import onsite.app.platform.rounds.ReadingStore;
 import onsite.app.platform.rounds.ReadingView;
 import onsite.app.platform.rounds.RoundPlan;
-import onsite.app.platform.store.ReadingStore;
+import onsite.app.platform.rounds.Transcript;
+import onsite.app.platform.rounds.TranscriptStore;
 import onsite.app.platform.store.SessionId;
 import onsite.app.platform.store.Store;
-import onsite.app.platform.store.Transcript;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.Grade;
@@ -150,7 +152,7 @@ class ReadingPagesTest {
         }
 
         void add(MockEvent event) {
-            MockEventCodec.append(store.journal().sessions(), id, event, CLOCK.instant());
+            MockEventCodec.append(new MockEventLog(store.journal()), id, event, CLOCK.instant());
         }
 
         /// As format 226 did, whose rules don't mind the interviewer's open questions.
@@ -272,13 +274,14 @@ class ReadingPagesTest {
     private static Round readBeforeSize(String... missing) throws Exception {
         Round round = Round.told(STORY);
         chat.read(round.subject(), ScriptedReader.missing("size", "result"));
-        Reading probing = store.journal().readings().find(round.subject()).orElseThrow();
+        Reading probing =
+                new ReadingStore(store.journal()).find(round.subject()).orElseThrow();
         Map<String, Finding> findings = new HashMap<>(probing.parts().getFirst().findings());
         findings.remove("size");
         findings.put("result", new Finding(true, "Refunds fell by half", ""));
         List.of(missing).forEach(question -> findings.put(question, Finding.NO));
         Reading earlier = probing.read(Map.of(0, findings), probing.readers().getFirst());
-        store.journal().readings().put(round.subject(), earlier, CLOCK.instant());
+        new ReadingStore(store.journal()).put(round.subject(), earlier, CLOCK.instant());
         return round;
     }
 
@@ -292,7 +295,7 @@ class ReadingPagesTest {
         RecordedPractice.run(other, "import", file.toString());
 
         try (Store imported = Store.open(other.resolve("onsite.db"))) {
-            ReadingStore readings = imported.journal().readings();
+            ReadingStore readings = new ReadingStore(imported.journal());
             var view = new ReadingView(finished.subject(), readings.find(finished.subject()));
             assertThat(view.sections()).singleElement().satisfies(section -> {
                 assertThat(section.result()).isEqualTo("9 of 9: Strong yes");
@@ -486,11 +489,11 @@ class ReadingPagesTest {
     }
 
     private static void transcribe(Round round, String words) {
-        Instant began = store.journal().sessions().of(round.id()).getFirst().at();
+        Instant began =
+                new MockEventLog(store.journal()).of(round.id()).getFirst().at();
         List<TimeRange> time = List.of(new TimeRange(0, 1));
         var speech = new SpeechTranscript(time, List.of(new Utterance(time.getFirst(), words)));
-        store.journal()
-                .transcripts()
+        new TranscriptStore(store.journal())
                 .put(
                         round.id().text(),
                         new Transcript(began, Transcript.State.DONE, time, speech, List.of(), List.of()),
@@ -595,8 +598,8 @@ class ReadingPagesTest {
         RecordedPractice.run(other, "import", file.toString());
 
         try (Store imported = Store.open(other.resolve("onsite.db"))) {
-            Optional<Reading> reading = imported.journal().readings().find(round.subject());
-            assertThat(reading).isEqualTo(store.journal().readings().find(round.subject()));
+            Optional<Reading> reading = new ReadingStore(imported.journal()).find(round.subject());
+            assertThat(reading).isEqualTo(new ReadingStore(store.journal()).find(round.subject()));
             assertThat(reading.flatMap(Reading::vote)).contains(Grade.STRONG_NO);
         }
     }

@@ -17,6 +17,7 @@ import onsite.app.interview.advice.PracticeRounds;
 import onsite.app.interview.room.RoundClient;
 import onsite.app.platform.rounds.MockEvent;
 import onsite.app.platform.rounds.MockEventCodec;
+import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.store.SessionId;
 import onsite.app.platform.store.Store;
 import org.junit.jupiter.api.AfterAll;
@@ -130,7 +131,7 @@ class RetryTest {
         try (Store store = Store.open(home.resolve("onsite.db"))) {
             var id = new SessionId(round.address().replace("/interview/session/", ""));
             MockEventCodec.append(
-                    store.journal().sessions(),
+                    new MockEventLog(store.journal()),
                     id,
                     new MockEvent.Ended(OptionalInt.empty(), OptionalInt.empty()),
                     CLOCK.instant());

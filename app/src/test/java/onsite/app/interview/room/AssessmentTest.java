@@ -19,6 +19,7 @@ import onsite.app.Server;
 import onsite.app.TestContent;
 import onsite.app.TestContext;
 import onsite.app.platform.rounds.MockEventCodec;
+import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.RoundPlan;
 import onsite.app.platform.store.SessionId;
 import onsite.exercise.ExerciseId;
@@ -93,7 +94,7 @@ class AssessmentTest {
         var plan = new RoundPlan(
                 Optional.empty(), 1, RoundType.CODING, "Online assessment", 90, items, OptionalDouble.empty());
         SessionId id = SessionId.next(RANDOM);
-        MockEventCodec.append(server.store().journal().sessions(), id, plan.withCurrentRules(), CLOCK.instant());
+        MockEventCodec.append(new MockEventLog(server.store().journal()), id, plan.withCurrentRules(), CLOCK.instant());
         return "/interview/session/" + id;
     }
 

@@ -17,8 +17,8 @@ import onsite.app.Server;
 import onsite.app.TestContext;
 import onsite.app.platform.modelclient.ChatServer;
 import onsite.app.platform.rounds.MockEventCodec;
+import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.RoundPlan;
-import onsite.app.platform.store.MockEventLog;
 import onsite.app.platform.store.SessionId;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.interview.RoundType;
@@ -276,9 +276,7 @@ class WhatIHeardTest {
     @Test
     void theClockWaitsOnAReadyScreenThatOffersTheModels() throws Exception {
         var api = new ApiClient(server.address());
-        int rounds = server.store()
-                .journal()
-                .sessions()
+        int rounds = new MockEventLog(server.store().journal())
                 .startingWith(MockEventLog.Kind.ROUND)
                 .size();
         Element menu = new RoundClient(api, "/mocks")
@@ -289,7 +287,7 @@ class WhatIHeardTest {
         assertThat(menu.hasAttr("method")).isFalse();
         assertThat(ready.select("#model-offer form").attr("action")).isEqualTo("/setup/models/offer");
         assertThat(ready.select("form[action=/mocks/single] button").val()).isEqualTo("coding");
-        assertThat(server.store().journal().sessions().startingWith(MockEventLog.Kind.ROUND))
+        assertThat(new MockEventLog(server.store().journal()).startingWith(MockEventLog.Kind.ROUND))
                 .hasSize(rounds);
     }
 
@@ -299,7 +297,7 @@ class WhatIHeardTest {
         var plan = new RoundPlan(
                 Optional.empty(), 1, RoundType.CODING, "Coding", 40, List.of(item, item), OptionalDouble.empty());
         SessionId id = SessionId.next(new Random(1));
-        MockEventCodec.append(server.store().journal().sessions(), id, plan.withCurrentRules(), Instant.now());
+        MockEventCodec.append(new MockEventLog(server.store().journal()), id, plan.withCurrentRules(), Instant.now());
         var round = new RoundClient(new ApiClient(server.address()), "/interview/session/" + id);
         round.say(PLAN);
         round.api().form(round.address() + "/item", Map.of("item", "1"));

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import onsite.app.interview.speech.RecordedSession.Event;
 import onsite.app.interview.speech.RecordedSession.Leg;
 import onsite.app.interview.speech.SpeechFeedback.Tone;
-import onsite.app.platform.store.Transcript;
+import onsite.app.platform.rounds.Transcript;
 import onsite.localmodels.speech.SpeechTranscript;
 import onsite.localmodels.speech.TimeRange;
 import onsite.localmodels.speech.Utterance;

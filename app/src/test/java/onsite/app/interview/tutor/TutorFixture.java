@@ -13,10 +13,11 @@ import java.util.Set;
 import onsite.app.ApiClient;
 import onsite.app.Server;
 import onsite.app.TestContext;
+import onsite.app.platform.attempts.HintLog;
+import onsite.app.platform.attempts.TutorExchange;
 import onsite.app.platform.command.CommandContext;
 import onsite.app.platform.modelclient.ChatServer;
 import onsite.app.platform.store.JournalEntry;
-import onsite.app.platform.store.TutorExchange;
 import onsite.exercise.ExerciseId;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Element;
@@ -115,13 +116,12 @@ public final class TutorFixture implements AutoCloseable {
     }
 
     public List<TutorExchange> conversation() {
-        return server.store().journal().hints().conversation(TWO_SUM).stream()
-                .map(JournalEntry::body)
-                .toList();
+        return new HintLog(server.store().journal())
+                .conversation(TWO_SUM).stream().map(JournalEntry::body).toList();
     }
 
     public Set<Integer> hints() {
-        return server.store().journal().hints().of(TWO_SUM.slug()).hints();
+        return new HintLog(server.store().journal()).of(TWO_SUM.slug()).hints();
     }
 
     @Override

@@ -22,13 +22,14 @@ import java.util.Map;
 import java.util.TreeMap;
 import onsite.app.ApiClient;
 import onsite.app.TestContent;
+import onsite.app.platform.attempts.HintLog;
+import onsite.app.platform.attempts.PracticeEntry;
+import onsite.app.platform.attempts.PracticeEntryLog;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.rounds.ImportedRoundValidator;
-import onsite.app.platform.store.ExportArchive;
-import onsite.app.platform.store.HintLog;
 import onsite.app.platform.store.JournalEntry;
-import onsite.app.platform.store.PracticeEntry;
 import onsite.app.platform.store.Store;
+import onsite.app.platform.store.export.ExportArchive;
 import onsite.app.platform.submissions.InitialEditorCode;
 import onsite.catalog.snapshot.LoadedContent;
 import onsite.coach.memory.Rating;
@@ -83,9 +84,9 @@ final class TutorTest {
         String export = tutor.api.get("/export.json").body();
         assertThat(export).doesNotContain(FIX);
         try (Store other = Store.open(home.resolve("other.db"))) {
-            new ExportArchive(other, other.journal(), ImportedRoundValidator::complaint)
+            new ExportArchive(other, other.journal(), ImportedRoundValidator::check)
                     .read(new ByteArrayInputStream(export.getBytes(StandardCharsets.UTF_8)), "The export");
-            HintLog imported = other.journal().hints();
+            HintLog imported = new HintLog(other.journal());
             assertThat(imported.conversation(TWO_SUM))
                     .extracting(JournalEntry::body)
                     .isEqualTo(tutor.conversation());
@@ -135,7 +136,8 @@ final class TutorTest {
                 .practice(tutor.context.loadContent(), tutor.server.store().journal())
                 .now();
         var done = new ArrayList<PracticeEntry>();
-        tutor.server.store().journal().done().after(0, added -> added.done().ifPresent(done::add));
+        new PracticeEntryLog(tutor.server.store().journal())
+                .after(0, added -> added.done().ifPresent(done::add));
         return done.stream()
                 .filter(entry -> entry.exercise().equals(TWO_SUM))
                 .flatMap(entry -> entry.rating().stream())

@@ -15,10 +15,11 @@ import onsite.app.ApiClient;
 import onsite.app.RecordedVersion;
 import onsite.app.Server;
 import onsite.app.TestGroup;
+import onsite.app.exercises.systemdesign.DesignEntries;
+import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.RoundState;
+import onsite.app.platform.session.SessionEventLog;
 import onsite.app.platform.store.Journal;
-import onsite.app.platform.store.JournalEntryKind;
-import onsite.app.platform.store.MockEventLog;
 import org.jsoup.Jsoup;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -78,12 +79,13 @@ class ConvertedCopiesTest {
     }
 
     private static List<String> conversations(Journal journal) {
-        Stream<String> rounds = journal.sessions().startingWith(MockEventLog.Kind.ROUND).stream()
-                .flatMap(events -> RoundState.of(events).stream())
-                .filter(round -> !round.plan().shared())
-                .map(RoundState::address);
-        Stream<String> designs =
-                journal.sessionEvents(JournalEntryKind.DESIGN_INTERVIEW).latest(Integer.MAX_VALUE).stream()
+        Stream<String> rounds = new MockEventLog(journal)
+                .startingWith(MockEventLog.Kind.ROUND).stream()
+                        .flatMap(events -> RoundState.of(events).stream())
+                        .filter(round -> !round.plan().shared())
+                        .map(RoundState::address);
+        Stream<String> designs = new SessionEventLog(journal, DesignEntries.KIND)
+                .latest(Integer.MAX_VALUE).stream()
                         .map(each ->
                                 "/design/" + each.events().getFirst().fields().get("design") + "/"
                                         + each.id().text());

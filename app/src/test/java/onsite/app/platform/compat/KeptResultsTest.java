@@ -32,6 +32,7 @@ import onsite.app.platform.context.Feature;
 import onsite.app.platform.roundformats.RoundFormat;
 import onsite.app.platform.rounds.MockEvent;
 import onsite.app.platform.rounds.MockEventCodec;
+import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.RoundPlan;
 import onsite.app.platform.rounds.RoundRule;
 import onsite.app.platform.rounds.RoundState;
@@ -164,11 +165,11 @@ class KeptResultsTest {
     private String finishRound(Candidate candidate, RoundFormat format, String address) throws Exception {
         SessionId id =
                 SessionId.of(address.substring(address.lastIndexOf('/') + 1)).orElseThrow();
-        RoundPlan plan = RoundState.of(candidate.journal().sessions().of(id))
+        RoundPlan plan = RoundState.of(new MockEventLog(candidate.journal()).of(id))
                 .orElseThrow()
                 .plan();
         Consumer<MockEvent> add =
-                event -> MockEventCodec.append(candidate.journal().sessions(), id, event, clock.instant());
+                event -> MockEventCodec.append(new MockEventLog(candidate.journal()), id, event, clock.instant());
         if (format.rule() == RoundRule.CODING) {
             add.accept(new MockEvent.Asked(
                     0, "", OptionalInt.of(0), Optional.empty(), Optional.empty(), Optional.empty()));

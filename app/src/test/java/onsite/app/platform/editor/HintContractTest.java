@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Map;
 import onsite.app.ContractType;
 import onsite.app.ExerciseContract;
+import onsite.app.platform.attempts.HintLog;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.rounds.ImportedRoundValidator;
-import onsite.app.platform.store.ExportArchive;
-import onsite.app.platform.store.HintLog;
 import onsite.app.platform.store.SessionId;
+import onsite.app.platform.store.export.ExportArchive;
 import onsite.exercise.ExerciseId;
 import org.jsoup.Jsoup;
 import org.junit.jupiter.api.Tag;
@@ -40,7 +40,7 @@ final class HintContractTest extends ExerciseContract {
         post(hint(exercise, 1));
         post(hint(exercise, 0));
         assertThat(hintsShown(exercise)).hasSize(2).doesNotHaveDuplicates().startsWith(first.getFirst());
-        assertThat(server.store().journal().hints().steps(HintLog.name(exercise)))
+        assertThat(new HintLog(server.store().journal()).steps(HintLog.name(exercise)))
                 .hasSize(2);
 
         // A round hides them, and records those that are opened again.
@@ -50,7 +50,7 @@ final class HintContractTest extends ExerciseContract {
         post(hint(exercise, 0));
         // In the other rounds, the interviewer gives the hints, so the editor lists none.
         assertThat(hintsShown(exercise)).isEqualTo(type == ContractType.PROBLEM ? first : List.of());
-        assertThat(server.store().journal().hints().steps(HintLog.name(exercise)))
+        assertThat(new HintLog(server.store().journal()).steps(HintLog.name(exercise)))
                 .hasSize(3);
 
         endRound(round);
@@ -65,9 +65,9 @@ final class HintContractTest extends ExerciseContract {
         post(hint(exercise, 1));
 
         var export = new ByteArrayInputStream(get("/export.json").getBytes(StandardCharsets.UTF_8));
-        new ExportArchive(elsewhere, elsewhere.journal(), ImportedRoundValidator::complaint).read(export, "The export");
+        new ExportArchive(elsewhere, elsewhere.journal(), ImportedRoundValidator::check).read(export, "The export");
 
-        HintLog.Revealed imported = elsewhere.journal().hints().of(HintLog.name(exercise));
+        HintLog.Revealed imported = new HintLog(elsewhere.journal()).of(HintLog.name(exercise));
         assertThat(imported.hints()).containsExactly(0, 1);
         assertThat(imported.editorial()).isFalse();
     }

@@ -9,8 +9,9 @@ import java.util.List;
 import java.util.Map;
 import onsite.app.ContractType;
 import onsite.app.ExerciseContract;
-import onsite.app.platform.store.MockEventLog.Kind;
-import onsite.app.platform.store.PracticeEntry;
+import onsite.app.platform.attempts.PracticeEntry;
+import onsite.app.platform.attempts.PracticeEntryLog;
+import onsite.app.platform.rounds.MockEventLog.Kind;
 import onsite.app.platform.store.SessionId;
 import onsite.app.platform.store.SubmissionId;
 import onsite.coach.memory.Rating;
@@ -171,7 +172,8 @@ final class SolutionLockContractTest extends ExerciseContract {
 
     private List<Rating> ratings(ExerciseId exercise) {
         List<PracticeEntry> entries = new ArrayList<>();
-        server.store().journal().done().after(0, added -> added.done().ifPresent(entries::add));
+        new PracticeEntryLog(server.store().journal())
+                .after(0, added -> added.done().ifPresent(entries::add));
         return entries.stream()
                 .filter(entry -> entry.exercise().equals(exercise))
                 .flatMap(entry -> entry.rating().stream())

@@ -34,16 +34,18 @@ import onsite.app.Server;
 import onsite.app.TestContent;
 import onsite.app.TestContext;
 import onsite.app.interview.mock.MockSessionService;
+import onsite.app.platform.attempts.PracticeEntry;
+import onsite.app.platform.attempts.PracticeEntryLog;
 import onsite.app.platform.command.CommandContext;
 import onsite.app.platform.context.Feature;
 import onsite.app.platform.practice.PracticeHistory;
 import onsite.app.platform.rounds.FirstSight;
+import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.MockRoundHistory;
 import onsite.app.platform.rounds.RoundPlan;
 import onsite.app.platform.rounds.RoundResults;
 import onsite.app.platform.rounds.RoundScorer;
 import onsite.app.platform.store.PersonId;
-import onsite.app.platform.store.PracticeEntry;
 import onsite.app.platform.store.Store;
 import onsite.app.platform.store.SubmissionId;
 import onsite.app.platform.terminal.Terminal;
@@ -129,8 +131,7 @@ class AnotherKindTest {
     private static Collection<PracticeEntry> greetings(Store store) {
         context.practice(context.loadContent(), store.journal()).now();
         Map<String, PracticeEntry> done = new TreeMap<>();
-        store.journal()
-                .done()
+        new PracticeEntryLog(store.journal())
                 .after(
                         0,
                         added -> added.done()
@@ -210,7 +211,7 @@ class AnotherKindTest {
                     store.journal(),
                     new FirstSight(
                             store.journal(),
-                            new MockRoundHistory(store.journal().sessions()),
+                            new MockRoundHistory(new MockEventLog(store.journal())),
                             new RoundResults(
                                     store.journal(),
                                     new RoundScorer(

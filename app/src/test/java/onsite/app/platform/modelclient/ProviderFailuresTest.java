@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 import onsite.app.interview.reading.ScriptedReader;
 import onsite.app.platform.modelclient.ChatServer.Response;
 import onsite.app.platform.modelclient.LanguageModelClient.Message;
-import onsite.app.platform.store.LanguageModelStore;
+import onsite.app.platform.store.DatabaseState;
 import onsite.app.platform.store.Store;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -168,7 +168,7 @@ class ProviderFailuresTest {
     @Test
     void aFailedExamAndDamagedProgressStartOver() throws Exception {
         try (Store store = Store.open(home.resolve("onsite.db"))) {
-            new LanguageModelStore(store).setState("exam progress", "{");
+            new DatabaseState(store).setState("exam progress", "{");
         }
         server.behave(request -> ChatServer.saying(
                 List.of(3, 4).contains(server.requests().size())

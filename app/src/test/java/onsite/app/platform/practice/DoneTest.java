@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.Statement;
+import onsite.app.platform.attempts.PracticeEntryLog;
 import onsite.app.platform.store.Store;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,9 +28,9 @@ class DoneTest {
             var candidate = new RandomPractice(store, seed);
             candidate.go(STEPS);
             expected = candidate.remembered();
-            long newest = store.journal().done().newest();
+            long newest = new PracticeEntryLog(store.journal()).newest();
             assertThat(RandomPractice.history(store).now()).isEqualTo(expected);
-            assertThat(store.journal().done().newest())
+            assertThat(new PracticeEntryLog(store.journal()).newest())
                     .as("nothing was missing")
                     .isEqualTo(newest);
         }

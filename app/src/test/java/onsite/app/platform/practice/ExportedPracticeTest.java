@@ -20,8 +20,8 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import onsite.app.platform.rounds.ImportedRoundValidator;
-import onsite.app.platform.store.ExportArchive;
 import onsite.app.platform.store.Store;
+import onsite.app.platform.store.export.ExportArchive;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,12 +39,12 @@ class ExportedPracticeTest {
 
     private static String exported(Store store) throws IOException {
         var out = new ByteArrayOutputStream();
-        new ExportArchive(store, store.journal(), ImportedRoundValidator::complaint).write(out, NOON);
+        new ExportArchive(store, store.journal(), ImportedRoundValidator::check).write(out, NOON);
         return out.toString(StandardCharsets.UTF_8);
     }
 
     private static Map<String, Integer> imported(Store store, String export) throws IOException {
-        return new ExportArchive(store, store.journal(), ImportedRoundValidator::complaint)
+        return new ExportArchive(store, store.journal(), ImportedRoundValidator::check)
                 .read(new ByteArrayInputStream(export.getBytes(StandardCharsets.UTF_8)), "backup.json")
                 .added();
     }

@@ -20,19 +20,21 @@ import onsite.app.FeatureRegistry;
 import onsite.app.TestContent;
 import onsite.app.interview.mock.MockSessionService;
 import onsite.app.interview.reading.ScriptedReader;
+import onsite.app.platform.attempts.PracticeEntry;
+import onsite.app.platform.attempts.PracticeEntryLog;
 import onsite.app.platform.context.Feature;
 import onsite.app.platform.registry.ExerciseStage;
 import onsite.app.platform.rounds.FirstSight;
 import onsite.app.platform.rounds.MedianStageDurations;
+import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.MockRoundHistory;
 import onsite.app.platform.rounds.MockRoundLinker;
+import onsite.app.platform.rounds.ReadingStore;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundPlan;
 import onsite.app.platform.rounds.RoundResults;
 import onsite.app.platform.rounds.RoundScorer;
-import onsite.app.platform.store.JournalEntryKind;
-import onsite.app.platform.store.MockEventLog;
-import onsite.app.platform.store.PracticeEntry;
+import onsite.app.platform.schedule.StoredInterviewTarget;
 import onsite.app.platform.store.SessionId;
 import onsite.app.platform.store.Store;
 import onsite.app.study.progress.InterviewLoopReadiness;
@@ -80,7 +82,7 @@ class LoopReadinessTest {
     @BeforeEach
     void open() {
         store = Store.open(directory.resolve("onsite.db"));
-        var rounds = new MockRoundHistory(store.journal().sessions());
+        var rounds = new MockRoundHistory(new MockEventLog(store.journal()));
         history = new PracticeHistory(
                 store.journal(),
                 rounds,
@@ -102,7 +104,7 @@ class LoopReadinessTest {
                 CLOCK);
         var firstSight = new FirstSight(store.journal(), rounds, scores);
         readiness = new InterviewLoopReadiness(
-                store.journal().entries(JournalEntryKind.TARGET), history, firstSight, ALL, CLOCK);
+                store.journal().entries(StoredInterviewTarget.KIND), history, firstSight, ALL, CLOCK);
         sessions = new MockSessionService(
                 store.journal(), firstSight, CLOCK, new Random(5), readiness::foreseen, changedLoops::add);
     }
@@ -121,7 +123,7 @@ class LoopReadinessTest {
 
     private void happened(SessionId id, MockEventLog.Kind kind, String body, Duration after) throws Exception {
         JsonNode json = new ObjectMapper().readTree(body.replace('\'', '"'));
-        store.journal().sessions().append(id, kind, json, NOON.plus(after));
+        new MockEventLog(store.journal()).append(id, kind, json, NOON.plus(after));
     }
 
     /// A round with one question, of which the interviewer thinks alike in everything.
@@ -159,7 +161,8 @@ class LoopReadinessTest {
         double behavioral = readiness.foreseen(RoundType.BEHAVIORAL).orElseThrow();
 
         var question = ExerciseId.of("question:url-shortener");
-        store.journal().done().add(PracticeEntry.rated(question, Rating.EASY, Duration.ofMinutes(40), NOON));
+        new PracticeEntryLog(store.journal())
+                .add(PracticeEntry.rated(question, Rating.EASY, Duration.ofMinutes(40), NOON));
 
         assertThat(readiness.foreseen(RoundType.DESIGN).orElseThrow()).isGreaterThan(design);
         assertThat(readiness.foreseen(RoundType.BEHAVIORAL).orElseThrow()).isEqualTo(behavioral);
@@ -273,8 +276,7 @@ class LoopReadinessTest {
         var chat = new ChatReading(Reading.of(List.of(api), Level.SENIOR));
         Reading read = chat.take(ScriptedReader.CONVINCED.reply(chat.request()), new Reader(Reader.Delivery.CHAT, ""))
                 .orElseThrow();
-        sessions.journal()
-                .readings()
+        new ReadingStore(sessions.journal())
                 .put("round/" + round, read, sessions.clock().instant());
 
         assertThat(of(RoundType.DESIGN).passed()).isOne();
@@ -310,7 +312,8 @@ class LoopReadinessTest {
     void ownGradesInAMockRoundNeitherAddToPracticeNorHideIt() throws Exception {
         ExerciseId question = ExerciseId.question(new Slug("url-shortener"));
         Instant yesterday = NOON.minus(Duration.ofDays(1));
-        store.journal().done().add(PracticeEntry.rated(question, Rating.HARD, Duration.ofMinutes(40), yesterday));
+        new PracticeEntryLog(store.journal())
+                .add(PracticeEntry.rated(question, Rating.HARD, Duration.ofMinutes(40), yesterday));
         double before = readiness.foreseen(RoundType.DESIGN).orElseThrow();
 
         selfRated("Everything I said.", Duration.ofMinutes(45));
@@ -334,7 +337,7 @@ class LoopReadinessTest {
         mock(RoundType.DESIGN, "url-shortener", "yes");
 
         List<MedianStageDurations.OfRound> times = MedianStageDurations.of(
-                new MockRoundHistory(store.journal().sessions()).all(),
+                new MockRoundHistory(new MockEventLog(store.journal())).all(),
                 ALL.interview().frames());
 
         assertThat(times).hasSize(1);

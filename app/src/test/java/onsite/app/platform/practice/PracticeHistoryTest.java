@@ -15,19 +15,19 @@ import java.util.Random;
 import onsite.app.FeatureRegistry;
 import onsite.app.TestContent;
 import onsite.app.exercises.coding.Judgements;
+import onsite.app.platform.attempts.HintLog;
+import onsite.app.platform.attempts.PracticeEntry;
+import onsite.app.platform.attempts.PracticeEntryLog;
 import onsite.app.platform.context.Feature;
+import onsite.app.platform.registry.CustomExercise;
+import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.MockRoundHistory;
-import onsite.app.platform.store.CustomExercise;
-import onsite.app.platform.store.Erasable;
-import onsite.app.platform.store.HintLog;
-import onsite.app.platform.store.ImportLog;
-import onsite.app.platform.store.ImportReceipt;
-import onsite.app.platform.store.JournalEntryKind;
 import onsite.app.platform.store.PersonId;
-import onsite.app.platform.store.PracticeEntry;
-import onsite.app.platform.store.PracticeEntryLog;
 import onsite.app.platform.store.Store;
 import onsite.app.platform.store.SubmissionId;
+import onsite.app.platform.store.erasure.Erasable;
+import onsite.app.platform.store.export.ImportLog;
+import onsite.app.platform.store.export.ImportReceipt;
 import onsite.catalog.snapshot.LoadedContent;
 import onsite.coach.loop.InterviewSkillArea;
 import onsite.coach.memory.Rating;
@@ -79,7 +79,7 @@ class PracticeHistoryTest {
     private PracticeHistory fresh() {
         return new PracticeHistory(
                 store.journal(),
-                new MockRoundHistory(store.journal().sessions()),
+                new MockRoundHistory(new MockEventLog(store.journal())),
                 Feature.exercises(FeatureRegistry.ALL, ALL, store.journal()),
                 ALL.interview(),
                 SCHEDULER,
@@ -88,7 +88,8 @@ class PracticeHistoryTest {
     }
 
     private void review(Rating rating, Instant at) {
-        store.journal().done().add(PracticeEntry.rated(ExerciseId.card(CARD), rating, Duration.ofSeconds(9), at));
+        new PracticeEntryLog(store.journal())
+                .add(PracticeEntry.rated(ExerciseId.card(CARD), rating, Duration.ofSeconds(9), at));
     }
 
     private SubmissionId submitted(Judgement judgement, Instant at) {
@@ -158,7 +159,7 @@ class PracticeHistoryTest {
         review(Rating.AGAIN, NOON.plusSeconds(60));
         history.now();
 
-        PracticeEntryLog done = store.journal().done();
+        PracticeEntryLog done = new PracticeEntryLog(store.journal());
         done.takeBack(done.lastCard().orElseThrow(), NOON.plusSeconds(90));
 
         assertThat(history.now().exercises()).isEqualTo(before.exercises());
@@ -181,7 +182,7 @@ class PracticeHistoryTest {
     @Test
     void aSolvedProblemIsRatedByItsEvidence() {
         submitted(Judgements.wrong(), NOON);
-        store.journal().hints().record(TWO_SUM, HintLog.Help.HINT, 0, NOON.plusSeconds(60));
+        new HintLog(store.journal()).record(TWO_SUM, HintLog.Help.HINT, 0, NOON.plusSeconds(60));
         assertThat(history.now().unsolved()).isEqualTo(Map.of(ExerciseId.problem(TWO_SUM), 1));
         submitted(Judgements.accepted(), NOON.plusSeconds(600));
 
@@ -230,12 +231,12 @@ class PracticeHistoryTest {
         assertThat(solved().rating()).isEqualTo(Rating.GOOD);
         String reason = solved().last().reason();
 
-        store.journal().done().correct(id, Rating.EASY, NOON.plusSeconds(5));
+        new PracticeEntryLog(store.journal()).correct(id, Rating.EASY, NOON.plusSeconds(5));
 
         assertThat(solved().rating()).isEqualTo(Rating.EASY);
         assertThat(solved().last().reason()).isEqualTo(reason + " You changed this rating.");
 
-        store.journal().done().correct(id, Rating.GOOD, NOON.plusSeconds(6));
+        new PracticeEntryLog(store.journal()).correct(id, Rating.GOOD, NOON.plusSeconds(6));
 
         assertThat(solved().rating()).isEqualTo(Rating.GOOD);
         assertThat(solved().last().reason()).isEqualTo(reason);
@@ -283,10 +284,10 @@ class PracticeHistoryTest {
     @Test
     void exercisesThatNothingJudgesAreRememberedAndCounted() {
         var question = ExerciseId.of("question:url-shortener");
-        PracticeEntryLog done = store.journal().done();
+        PracticeEntryLog done = new PracticeEntryLog(store.journal());
         var maze = new CustomExercise("maze", "Maze", "", "graphs", Difficulty.HARD, 30, NOON);
         Instant later = NOON.plus(Duration.ofDays(4));
-        store.journal().entries(JournalEntryKind.OWN_EXERCISE).put("maze", maze, NOON);
+        store.journal().entries(CustomExercise.KIND).put("maze", maze, NOON);
         done.add(PracticeEntry.rated(question, Rating.HARD, Duration.ofMinutes(40), NOON));
         done.add(PracticeEntry.rated(question, Rating.GOOD, Duration.ofMinutes(35), later));
         done.add(PracticeEntry.rated(ExerciseId.own("maze"), Rating.EASY, Duration.ofMinutes(25), NOON));
@@ -348,7 +349,8 @@ class PracticeHistoryTest {
     @Test
     void aCardThatIsGoneKeepsItsReviews() {
         Slug gone = new Slug("a-card-that-was-taken-out");
-        store.journal().done().add(PracticeEntry.rated(ExerciseId.card(gone), Rating.GOOD, Duration.ofMillis(0), NOON));
+        new PracticeEntryLog(store.journal())
+                .add(PracticeEntry.rated(ExerciseId.card(gone), Rating.GOOD, Duration.ofMillis(0), NOON));
 
         assertThat(history.now().isDone(ExerciseId.card(gone))).isTrue();
         assertThat(DueCardQueue.of(history.now(), ALL.decks(), history, NOON.plus(Duration.ofDays(60)))

@@ -13,23 +13,24 @@ import java.util.Random;
 import java.util.TreeSet;
 import onsite.app.FeatureRegistry;
 import onsite.app.TestContent;
+import onsite.app.career.applications.ApplicationEntries;
 import onsite.app.exercises.coding.Judgements;
+import onsite.app.platform.attempts.HintLog;
+import onsite.app.platform.attempts.PracticeEntry;
+import onsite.app.platform.attempts.PracticeEntryLog;
 import onsite.app.platform.context.Feature;
+import onsite.app.platform.registry.CustomExercise;
+import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.MockRoundHistory;
 import onsite.app.platform.rounds.RoundPlan;
-import onsite.app.platform.store.CustomExercise;
+import onsite.app.platform.schedule.ApplicationStore;
+import onsite.app.platform.schedule.StoredInterviewTarget;
 import onsite.app.platform.store.Draft;
 import onsite.app.platform.store.DraftKey;
-import onsite.app.platform.store.HintLog;
-import onsite.app.platform.store.JournalEntryKind;
 import onsite.app.platform.store.JournalEntryKind.Text;
-import onsite.app.platform.store.MockEventLog;
 import onsite.app.platform.store.PersonId;
-import onsite.app.platform.store.PracticeEntry;
-import onsite.app.platform.store.PracticeEntryLog;
 import onsite.app.platform.store.SessionId;
 import onsite.app.platform.store.Store;
-import onsite.app.platform.store.StoredInterviewTarget;
 import onsite.app.platform.store.SubmissionId;
 import onsite.career.application.Application;
 import onsite.catalog.snapshot.LoadedContent;
@@ -66,7 +67,7 @@ final class RandomPractice {
     static PracticeHistory history(Store store) {
         return new PracticeHistory(
                 store.journal(),
-                new MockRoundHistory(store.journal().sessions()),
+                new MockRoundHistory(new MockEventLog(store.journal())),
                 Feature.exercises(FeatureRegistry.ALL, ALL, store.journal()),
                 ALL.interview(),
                 new ReviewScheduler(SchedulerSettings.DEFAULT),
@@ -102,13 +103,13 @@ final class RandomPractice {
         Slug slug = any(SLUGS);
         Rating rating = any(List.of(Rating.values()));
         ExerciseId question = ExerciseId.question(slug);
-        PracticeEntryLog done = store.journal().done();
+        PracticeEntryLog done = new PracticeEntryLog(store.journal());
         switch (random.nextInt(10)) {
             case 0, 1 -> done.add(PracticeEntry.rated(ExerciseId.card(slug), rating, Duration.ofSeconds(9), now));
             case 2 -> done.lastCard().ifPresent(last -> done.takeBack(last, now));
             case 3 -> done.add(PracticeEntry.rated(question, rating, Duration.ofMinutes(25), now));
             case 4 -> done.lastRated(question).ifPresent(last -> done.takeBack(last, now));
-            case 5 -> store.journal().hints().record(slug, HintLog.Help.HINT, random.nextInt(5), now);
+            case 5 -> new HintLog(store.journal()).record(slug, HintLog.Help.HINT, random.nextInt(5), now);
             case 6 -> {
                 if (!submissions.isEmpty()) {
                     done.correct(any(submissions), rating, now);
@@ -137,7 +138,7 @@ final class RandomPractice {
         var body = JsonNodeFactory.instance.objectNode();
         if (!rounds.isEmpty() && random.nextBoolean()) {
             body.put("by", "self").putObject("grades").put("a", "yes");
-            store.journal().sessions().append(any(rounds), MockEventLog.Kind.GRADED, body, now);
+            new MockEventLog(store.journal()).append(any(rounds), MockEventLog.Kind.GRADED, body, now);
             return;
         }
         SessionId id = SessionId.next(random);
@@ -150,22 +151,22 @@ final class RandomPractice {
                 45,
                 List.of(new RoundPlan.Item(RoundType.DESIGN, ExerciseId.question(question), 45)),
                 OptionalDouble.empty());
-        store.journal().sessions().append(id, MockEventLog.Kind.ROUND, plan.json(), now);
-        store.journal().sessions().append(id, MockEventLog.Kind.ENDED, body, now.plusSeconds(1_800));
+        new MockEventLog(store.journal()).append(id, MockEventLog.Kind.ROUND, plan.json(), now);
+        new MockEventLog(store.journal()).append(id, MockEventLog.Kind.ENDED, body, now.plusSeconds(1_800));
     }
 
     private void note() {
         SubmissionId id = SubmissionId.next(now, random);
         String name = "x" + random.nextInt(5);
         switch (random.nextInt(7)) {
-            case 0 -> store.journal().entries(JournalEntryKind.TARGET).put(target(1 + random.nextInt(600)), now);
+            case 0 -> store.journal().entries(StoredInterviewTarget.KIND).put(target(1 + random.nextInt(600)), now);
             case 1 ->
                 store.journal()
-                        .entries(JournalEntryKind.OWN_EXERCISE)
+                        .entries(CustomExercise.KIND)
                         .put(name, new CustomExercise(name, name, "", "", Difficulty.EASY, 25, now), now);
-            case 2 -> store.journal().entries(JournalEntryKind.OWN_EXERCISE).remove(name, now);
-            case 3 -> store.journal().entries(JournalEntryKind.WIN).put(id.text(), new Text(name), now);
-            case 4 -> store.journal().applications().add(id, Application.to(name, ""), Optional.empty(), now);
+            case 2 -> store.journal().entries(CustomExercise.KIND).remove(name, now);
+            case 3 -> store.journal().entries(ApplicationEntries.WIN).put(id.text(), new Text(name), now);
+            case 4 -> new ApplicationStore(store.journal()).add(id, Application.to(name, ""), Optional.empty(), now);
             default -> type(name);
         }
     }

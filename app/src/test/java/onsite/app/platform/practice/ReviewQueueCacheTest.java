@@ -8,13 +8,14 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Random;
 import onsite.app.TestContent;
+import onsite.app.platform.attempts.PracticeEntry;
+import onsite.app.platform.attempts.PracticeEntryLog;
+import onsite.app.platform.cards.CardStore;
+import onsite.app.platform.cards.CustomCard;
 import onsite.app.platform.cards.CustomCardDeck;
 import onsite.app.platform.registry.ExerciseRegistry;
-import onsite.app.platform.store.CustomCard;
 import onsite.app.platform.store.Databases;
 import onsite.app.platform.store.Journal;
-import onsite.app.platform.store.JournalEntryKind;
-import onsite.app.platform.store.PracticeEntry;
 import onsite.app.platform.store.Store;
 import onsite.catalog.Decks;
 import onsite.coach.memory.Rating;
@@ -74,19 +75,21 @@ class ReviewQueueCacheTest {
         Rating rating = random.nextBoolean() ? Rating.AGAIN : Rating.GOOD;
         now = now.plusSeconds(1);
         switch (random.nextInt(13)) {
-            case 0, 1 ->
-                journal.entries(JournalEntryKind.OWN_CARD)
-                        .put(id, new CustomCard("Why " + step + "?", "Because."), now);
-            case 2 -> journal.entries(JournalEntryKind.OWN_CARD).remove(id, now);
-            case 3 -> journal.cards().setPaused(CustomCard.WRITTEN_DECK, random.nextBoolean(), now);
-            case 4 -> journal.done().lastCard().ifPresent(last -> journal.done().takeBack(last, now));
+            case 0, 1 -> journal.entries(CustomCard.KIND).put(id, new CustomCard("Why " + step + "?", "Because."), now);
+            case 2 -> journal.entries(CustomCard.KIND).remove(id, now);
+            case 3 -> new CardStore(journal).setPaused(CustomCard.WRITTEN_DECK, random.nextBoolean(), now);
+            case 4 ->
+                new PracticeEntryLog(journal)
+                        .lastCard()
+                        .ifPresent(last -> new PracticeEntryLog(journal).takeBack(last, now));
             case 5 ->
-                journal.done().add(PracticeEntry.rated(ExerciseId.of("two-sum"), rating, Duration.ofMinutes(20), now));
+                new PracticeEntryLog(journal)
+                        .add(PracticeEntry.rated(ExerciseId.of("two-sum"), rating, Duration.ofMinutes(20), now));
             case 6, 7 -> now = now.plus(Duration.ofMinutes(11));
             case 8 -> now = now.plus(Duration.ofDays(1));
             case 9 -> now = now.minus(Duration.ofMinutes(11));
             default ->
-                journal.done()
+                new PracticeEntryLog(journal)
                         .add(PracticeEntry.rated(ExerciseId.card(new Slug(id)), rating, Duration.ofSeconds(9), now));
         }
     }

@@ -13,10 +13,12 @@ import java.util.Random;
 import onsite.app.FeatureRegistry;
 import onsite.app.TestContent;
 import onsite.app.exercises.coding.Judgements;
+import onsite.app.platform.attempts.PracticeEntry;
+import onsite.app.platform.attempts.PracticeEntryLog;
 import onsite.app.platform.context.Feature;
+import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.MockRoundHistory;
 import onsite.app.platform.store.PersonId;
-import onsite.app.platform.store.PracticeEntry;
 import onsite.app.platform.store.Store;
 import onsite.app.platform.store.SubmissionId;
 import onsite.catalog.snapshot.LoadedContent;
@@ -62,7 +64,7 @@ class StudyDaysTest {
     private PracticeHistory in(String zone) {
         return new PracticeHistory(
                 store.journal(),
-                new MockRoundHistory(store.journal().sessions()),
+                new MockRoundHistory(new MockEventLog(store.journal())),
                 Feature.exercises(FeatureRegistry.ALL, ALL, store.journal()),
                 ALL.interview(),
                 new ReviewScheduler(SchedulerSettings.DEFAULT),
@@ -78,7 +80,7 @@ class StudyDaysTest {
         setClock(time);
         for (Rating rating : ratings) {
             now = now.plusSeconds(1);
-            store.journal().done().add(PracticeEntry.rated(CARD, rating, Duration.ofSeconds(9), now));
+            new PracticeEntryLog(store.journal()).add(PracticeEntry.rated(CARD, rating, Duration.ofSeconds(9), now));
         }
         return history.now().of(CARD).orElseThrow();
     }
@@ -125,7 +127,7 @@ class StudyDaysTest {
 
         ExerciseReviewState card = review("2026-11-09T12:03", Rating.EASY);
         assertThat(card.times()).isEqualTo(seenBefore ? 3 : 2);
-        assertThat(store.journal().done().lastCard(now)).contains(card.last());
+        assertThat(new PracticeEntryLog(store.journal()).lastCard(now)).contains(card.last());
         assertThat(isDue("2026-11-09T18:00")).isFalse();
         assertThat(isDue("2026-12-09T12:00")).isTrue();
     }

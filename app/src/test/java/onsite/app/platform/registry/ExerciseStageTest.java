@@ -18,6 +18,7 @@ import onsite.app.platform.context.Feature;
 import onsite.app.platform.practice.ExerciseReviewState;
 import onsite.app.platform.practice.PracticeHistory;
 import onsite.app.platform.practice.PracticeSnapshot;
+import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.MockRoundHistory;
 import onsite.app.platform.store.PersonId;
 import onsite.app.platform.store.Store;
@@ -55,7 +56,7 @@ class ExerciseStageTest {
         store = Store.open(directory.resolve("onsite.db"));
         history = new PracticeHistory(
                 store.journal(),
-                new MockRoundHistory(store.journal().sessions()),
+                new MockRoundHistory(new MockEventLog(store.journal())),
                 Feature.exercises(FeatureRegistry.ALL, ALL, store.journal()),
                 ALL.interview(),
                 new ReviewScheduler(SchedulerSettings.DEFAULT),

@@ -18,8 +18,7 @@ import onsite.app.FeatureRegistry;
 import onsite.app.TestContent;
 import onsite.app.exercises.coding.Judgements;
 import onsite.app.platform.context.Feature;
-import onsite.app.platform.store.MockEventLog;
-import onsite.app.platform.store.MockEventLog.Kind;
+import onsite.app.platform.rounds.MockEventLog.Kind;
 import onsite.app.platform.store.PersonId;
 import onsite.app.platform.store.SessionId;
 import onsite.app.platform.store.Store;
@@ -63,7 +62,7 @@ class KataRoundTest {
     private Optional<Grade> vote(int accepted, int pause, Function<Submission, Judgement> judge) {
         try (Store store = Store.open(directory.resolve("onsite.db"))) {
             var random = new Random(1);
-            MockEventLog log = store.journal().sessions();
+            MockEventLog log = new MockEventLog(store.journal());
             SessionId round = SessionId.next(random);
             var body = JsonNodeFactory.instance.objectNode();
             log.append(

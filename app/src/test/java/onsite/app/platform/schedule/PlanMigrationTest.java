@@ -17,12 +17,9 @@ import java.util.stream.Stream;
 import onsite.app.FeatureRegistry;
 import onsite.app.TestContent;
 import onsite.app.platform.context.Feature;
-import onsite.app.platform.store.Assignment;
-import onsite.app.platform.store.AssignmentStore;
+import onsite.app.platform.schedule.StoredInterviewTarget.Interview;
 import onsite.app.platform.store.Journal;
 import onsite.app.platform.store.Store;
-import onsite.app.platform.store.StoredInterviewTarget;
-import onsite.app.platform.store.StoredInterviewTarget.Interview;
 import onsite.app.platform.store.SubmissionId;
 import onsite.career.application.Application;
 import onsite.career.application.ApplicationStage;
@@ -63,7 +60,7 @@ class PlanMigrationTest {
 
     private static InterviewSchedule schedule(Store store, String company, Interview... others) {
         Journal journal = store.journal();
-        journal.targets()
+        journal.entries(StoredInterviewTarget.KIND)
                 .put(
                         new StoredInterviewTarget(
                                 Optional.of(company).filter(Slug::isSlug).map(Slug::new),
@@ -88,7 +85,7 @@ class PlanMigrationTest {
     }
 
     private static List<TrackedApplication> applications(Store store) {
-        return store.journal().applications().all(ZoneOffset.UTC);
+        return new ApplicationStore(store.journal()).all(ZoneOffset.UTC);
     }
 
     @Test
@@ -114,8 +111,7 @@ class PlanMigrationTest {
         var date = new Appointment(Appointment.Kind.INTERVIEW, DATE, Optional.of(LocalTime.NOON), "Four rounds");
         Application own =
                 Application.to("Facebook", "SRE").at(ApplicationStage.ONSITE).with(List.of(date));
-        store.journal()
-                .applications()
+        new ApplicationStore(store.journal())
                 .begin(SubmissionId.next(NOW, new SplittableRandom(1)), own, Optional.empty(), SAVED);
 
         assertThat(schedule(store, "meta").ahead())
@@ -128,7 +124,7 @@ class PlanMigrationTest {
     void anInterviewThatThePlanLackedJoinsItOnlyWhenAsked() {
         var id = SubmissionId.next(NOW, new SplittableRandom(1));
         Application own = Application.to("Acme", "").with(List.of(Appointment.interview(FIRST, Optional.empty())));
-        store.journal().applications().begin(id, own, Optional.empty(), SAVED);
+        new ApplicationStore(store.journal()).begin(id, own, Optional.empty(), SAVED);
         InterviewSchedule schedule = schedule(store, "meta");
         assertThat(schedule.target().orElseThrow().all())
                 .extracting(Interview::date)
@@ -151,11 +147,16 @@ class PlanMigrationTest {
         applications(store)
                 .getFirst()
                 .changes()
-                .forEach(change -> store.journal().applications().undo(id, change.at(), NOW));
+                .forEach(change -> new ApplicationStore(store.journal()).undo(id, change.at(), NOW));
 
         assertThat(schedule.ahead()).isEmpty();
         assertThat(applications(store)).isEmpty();
-        assertThat(store.journal().targets().only().orElseThrow().company()).isEmpty();
+        assertThat(store.journal()
+                        .entries(StoredInterviewTarget.KIND)
+                        .only()
+                        .orElseThrow()
+                        .company())
+                .isEmpty();
     }
 
     @Test
@@ -178,7 +179,12 @@ class PlanMigrationTest {
 
         schedule.writer().add(own.with(screen, Stream.of(), own.startedOn(), NOW), "Acme", Optional.empty(), true);
 
-        assertThat(store.journal().targets().only().orElseThrow().date()).isEqualTo(DATE);
+        assertThat(store.journal()
+                        .entries(StoredInterviewTarget.KIND)
+                        .only()
+                        .orElseThrow()
+                        .date())
+                .isEqualTo(DATE);
         assertThat(schedule.ahead()).extracting(UpcomingInterview::date).containsExactly(FIRST, DATE);
     }
 

@@ -26,10 +26,12 @@ import onsite.app.SessionScript;
 import onsite.app.SessionScript.Candidate;
 import onsite.app.SessionScript.Form;
 import onsite.app.TestContext;
+import onsite.app.platform.attempts.PracticeEntry;
+import onsite.app.platform.attempts.PracticeEntryLog;
 import onsite.app.platform.command.CommandContext;
-import onsite.app.platform.store.MockEventLog.Event;
-import onsite.app.platform.store.MockEventLog.Kind;
-import onsite.app.platform.store.PracticeEntry;
+import onsite.app.platform.rounds.MockEventLog;
+import onsite.app.platform.rounds.MockEventLog.Event;
+import onsite.app.platform.rounds.MockEventLog.Kind;
 import onsite.app.platform.store.SessionId;
 import onsite.app.platform.web.Html;
 import onsite.coach.memory.Rating;
@@ -137,7 +139,8 @@ final class SessionContractTest {
     void aFinishedSessionCountsInProgressAndIsNoLongerDue(SessionScript type) throws Exception {
         planner.clock().pass(Duration.ofDays(1));
         Instant longAgo = planner.clock().instant().minus(Duration.ofDays(30));
-        planner.journal().done().add(PracticeEntry.rated(type.exercise(), Rating.AGAIN, Duration.ZERO, longAgo));
+        new PracticeEntryLog(planner.journal())
+                .add(PracticeEntry.rated(type.exercise(), Rating.AGAIN, Duration.ZERO, longAgo));
         assertThat(stateOnTodaysList(type)).doesNotContain("done");
         assertThat(progressToday()).contains("no practice");
 
@@ -207,7 +210,7 @@ final class SessionContractTest {
     void twoSimultaneousEndsCountAsOne(SessionScript type) throws Exception {
         String room = worked(type);
         Form form = type.lastForm(candidate, room);
-        long before = candidate.journal().done().newest();
+        long before = new PracticeEntryLog(candidate.journal()).newest();
         var barrier = new CyclicBarrier(2);
         Callable<String> end = () -> {
             barrier.await();
@@ -228,7 +231,7 @@ final class SessionContractTest {
     void anInterruptedEndStoresNothingAndCanBeRepeated(SessionScript type) throws Exception {
         String room = worked(type);
         Form end = type.lastForm(candidate, room);
-        long before = candidate.journal().done().newest();
+        long before = new PracticeEntryLog(candidate.journal()).newest();
         List<String> entries = entries();
 
         // The rating is the last write, after the session's end and the mock round's vote.
@@ -250,7 +253,7 @@ final class SessionContractTest {
     @ParameterizedTest
     @EnumSource
     void endingAtOnceEarnsNoVoteAndNoRating(SessionScript type) throws Exception {
-        long before = candidate.journal().done().newest();
+        long before = new PracticeEntryLog(candidate.journal()).newest();
         String room = type.start(candidate);
 
         finish(type, room);
@@ -369,11 +372,12 @@ final class SessionContractTest {
                 .hasSize(1);
         String round = Objects.requireNonNull(steps.getFirst().get("round"));
         List<Event> events =
-                candidate.journal().sessions().of(SessionId.of(round).orElseThrow());
+                new MockEventLog(candidate.journal()).of(SessionId.of(round).orElseThrow());
         assertThat(events).extracting(Event::kind).containsOnlyOnce(Kind.SCORED, Kind.ENDED);
         assertThat(events).filteredOn(event -> event.body().has("vote")).hasSize(votes);
         List<PracticeEntry> practiced = new ArrayList<>();
-        candidate.journal().done().after(before, added -> added.done().ifPresent(practiced::add));
+        new PracticeEntryLog(candidate.journal())
+                .after(before, added -> added.done().ifPresent(practiced::add));
         assertThat(practiced).filteredOn(entry -> entry.rating().isPresent()).hasSize(votes);
     }
 

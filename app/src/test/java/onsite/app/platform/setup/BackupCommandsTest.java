@@ -14,9 +14,11 @@ import java.util.Map;
 import java.util.Optional;
 import onsite.app.Ran;
 import onsite.app.TestContent;
-import onsite.app.platform.store.ApplicationStore;
-import onsite.app.platform.store.CardDeckState;
-import onsite.app.platform.store.CustomCard;
+import onsite.app.career.applications.ApplicationEntries;
+import onsite.app.platform.cards.CardDeckState;
+import onsite.app.platform.cards.CardStore;
+import onsite.app.platform.cards.CustomCard;
+import onsite.app.platform.schedule.ApplicationStore;
 import onsite.app.platform.store.DataFolder;
 import onsite.app.platform.store.JournalEntries;
 import onsite.app.platform.store.JournalEntry;
@@ -48,13 +50,13 @@ class BackupCommandsTest {
     private Store open(String... wins) {
         Store store = Store.open(DataFolder.open(Map.of(), folder).database());
         for (String id : wins) {
-            store.journal().entries(JournalEntryKind.WIN).put(id, new JournalEntryKind.Text("won " + id), NOON);
+            store.journal().entries(ApplicationEntries.WIN).put(id, new JournalEntryKind.Text("won " + id), NOON);
         }
         return store;
     }
 
     private static List<String> wins(Store store) {
-        return store.journal().entries(JournalEntryKind.WIN).current().stream()
+        return store.journal().entries(ApplicationEntries.WIN).current().stream()
                 .map(entry -> entry.body().text())
                 .toList();
     }
@@ -63,7 +65,7 @@ class BackupCommandsTest {
     void aRestoreBesideAnOpenStoreBringsBackWhatWasDeletedAndKeepsLaterWork() {
         try (Store store = open("a", "b")) {
             assertThat(run("backup").out()).startsWith("Wrote");
-            JournalEntries<JournalEntryKind.Text> wins = store.journal().entries(JournalEntryKind.WIN);
+            JournalEntries<JournalEntryKind.Text> wins = store.journal().entries(ApplicationEntries.WIN);
             wins.remove("a", NOON);
             wins.put("b", new JournalEntryKind.Text("edited"), NOON);
             wins.put("c", new JournalEntryKind.Text("new"), NOON);
@@ -83,7 +85,7 @@ class BackupCommandsTest {
         var corrected = new SubmissionId("1".repeat(26));
         Instant later = NOON.plusSeconds(1);
         try (Store store = open()) {
-            ApplicationStore applications = store.journal().applications();
+            ApplicationStore applications = new ApplicationStore(store.journal());
             applications.add(removed, Application.to("Stripe", "SRE"), Optional.empty(), NOON);
             applications.add(corrected, Application.to("Acme", "SRE"), Optional.empty(), NOON);
             applications.add(corrected, Application.to("Acme", "a mistake"), Optional.empty(), later);
@@ -103,19 +105,19 @@ class BackupCommandsTest {
     @Test
     void removedCardsAndDecksComeBack() {
         try (Store store = open()) {
-            JournalEntries<CustomCard> cards = store.journal().entries(JournalEntryKind.OWN_CARD);
+            JournalEntries<CustomCard> cards = store.journal().entries(CustomCard.KIND);
             cards.put("a", new CustomCard("What is a quorum?", "A majority."), NOON);
             cards.put("b", new CustomCard("What is a lease?", "A lock that expires.", Optional.of("Locks")), NOON);
             run("backup");
             cards.remove("a", NOON);
-            store.journal().cards().remove("Locks", NOON);
+            new CardStore(store.journal()).remove("Locks", NOON);
 
             assertThat(run("restore").out())
                     .startsWith("Restored 2 items that you had deleted")
                     .hasLineCount(1);
 
             assertThat(cards.current()).extracting(JournalEntry::id).containsExactly("a", "b");
-            assertThat(store.journal().cards().decks(CardDeckState.Status.REMOVED))
+            assertThat(new CardStore(store.journal()).decks(CardDeckState.Status.REMOVED))
                     .isEmpty();
         }
     }

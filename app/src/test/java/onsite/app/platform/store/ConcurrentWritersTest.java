@@ -16,8 +16,18 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import onsite.app.career.applications.ApplicationEntries;
 import onsite.app.exercises.coding.Judgements;
+import onsite.app.group.people.AuthToken;
+import onsite.app.group.people.AuthTokenStore;
+import onsite.app.group.people.MemberStore;
+import onsite.app.interview.friend.CollaborativeText;
+import onsite.app.interview.friend.RoundInviteLinkStore;
+import onsite.app.platform.practice.JudgedSubmissionQueries;
 import onsite.app.platform.store.JournalEntryKind.Text;
+import onsite.app.platform.store.database.PostgreSqlBackend;
+import onsite.app.platform.submissions.JudgeJobQueue;
+import onsite.app.platform.web.Role;
 import onsite.exercise.Language;
 import onsite.exercise.Slug;
 import onsite.exercise.Submission;
@@ -50,7 +60,7 @@ class ConcurrentWritersTest {
     }
 
     private PersonId member(String name) {
-        return first.members().add(name, Role.MEMBER, NOW).person();
+        return new MemberStore(first).add(name, Role.MEMBER, NOW).person();
     }
 
     private CompletableFuture<Void> start(Runnable work) {
@@ -75,7 +85,7 @@ class ConcurrentWritersTest {
     }
 
     private static JournalEntries<Text> wins(Store store, PersonId person) {
-        return store.journal(person).entries(JournalEntryKind.WIN);
+        return store.journal(person).entries(ApplicationEntries.WIN);
     }
 
     private static int counter(Store store, PersonId person) {
@@ -94,18 +104,18 @@ class ConcurrentWritersTest {
         SubmissionId id = SubmissionId.next(NOW, ids);
         store.inTransaction(person, () -> {
             store.submissions().accept(person, id, CODE, new TestScope.All(), NOW);
-            store.jobs().add(id, CODE, "edition");
+            new JudgeJobQueue(store).add(id, CODE, "edition");
         });
         return id;
     }
 
     private static void judge(Store store, SubmissionId id) {
-        store.jobs().announce(id, Judgements.accepted(), NOW);
-        store.jobs().finish(id, Optional.of(Judgements.accepted()), NOW);
+        new JudgeJobQueue(store).announce(id, Judgements.accepted(), NOW);
+        new JudgeJobQueue(store).finish(id, Optional.of(Judgements.accepted()), NOW);
     }
 
     private void practice(Store store, PersonId person) {
-        var _ = store.authTokens().issue(AuthToken.Kind.BROWSER, person, "", NOW);
+        var _ = new AuthTokenStore(store).issue(AuthToken.Kind.BROWSER, person, "", NOW);
         increment(store, person);
         judge(store, submit(store, person));
         SessionId round = SessionId.next(ids);
@@ -153,7 +163,7 @@ class ConcurrentWritersTest {
                             .map(person -> start(() -> increment(second, person)))
                             .toList();
                     awaitBlocked(PostgreSqlBackend.WRITERS_MAX, writes.getFirst());
-                    assertThat(second.members().find(ada)).isPresent();
+                    assertThat(new MemberStore(second).find(ada)).isPresent();
                     return writes;
                 })
                 .forEach(CompletableFuture::join);
@@ -164,8 +174,7 @@ class ConcurrentWritersTest {
     @Test
     void erasingAMemberWaitsForTheirWriteAndLeavesNothing() {
         holding(ada, () -> {
-                    CompletableFuture<Void> erasing =
-                            start(() -> second.members().remove(ada));
+                    CompletableFuture<Void> erasing = start(() -> new MemberStore(second).remove(ada));
                     awaitBlocked(1, erasing);
                     increment(first, ada);
                     return erasing;
@@ -188,7 +197,7 @@ class ConcurrentWritersTest {
 
     @Test
     void aSubmissionThatCommitsAfterSomebodysLaterOneStillGetsRated() {
-        JudgedSubmissionQueries practice = second.journal(ada).practice();
+        JudgedSubmissionQueries practice = new JudgedSubmissionQueries(second.journal(ada));
         long watermark = holding(ada, () -> {
             judge(first, submit(first, ada));
             judge(second, submit(second, bob));
@@ -215,7 +224,7 @@ class ConcurrentWritersTest {
 
     @Test
     void aBatchFindsItsOwnRowAmongOtherPeoples() {
-        var row = new ImportEntryMerger.Row(JournalEntryKind.WIN.word(), "", null, 1);
+        var row = new EntryRow(ApplicationEntries.WIN.word(), "", null, 1);
 
         long number = BatchWriter.write(first, ada, batch -> {
             batch.insert(row);
@@ -244,8 +253,8 @@ class ConcurrentWritersTest {
         }
         assertThat(first.number("select count(*) from judgements where explained = 1"))
                 .isEqualTo((long) people.size() * writers * rounds);
-        assertThat(first.jobs().all()).isEmpty();
-        assertThat(first.members().all()).hasSameSizeAs(people);
+        assertThat(new JudgeJobQueue(first).all()).isEmpty();
+        assertThat(new MemberStore(first).all()).hasSameSizeAs(people);
     }
 
     private void keepBusy(List<PersonId> people, int rounds, Random random) {
@@ -257,8 +266,8 @@ class ConcurrentWritersTest {
                 practice(store, person);
                 var _ = wins(store, person).addMissing(Map.of("import " + round, new Text("once")), NOW);
             }
-            store.jobs().adopt("next");
-            store.members().remove(member("Visitor"));
+            new JudgeJobQueue(store).adopt("next");
+            new MemberStore(store).remove(member("Visitor"));
         }
     }
 }

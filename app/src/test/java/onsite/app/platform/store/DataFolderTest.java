@@ -8,6 +8,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.Map;
 import java.util.TreeMap;
+import onsite.app.career.applications.ApplicationEntries;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,7 +30,9 @@ class DataFolderTest {
 
         DataFolder home = DataFolder.open(Map.of("ONSITE_HOME", folder.toString()), parent);
         try (Store store = Store.open(home.database())) {
-            store.journal().entries(JournalEntryKind.WIN).put("a", new JournalEntryKind.Text("private"), Instant.EPOCH);
+            store.journal()
+                    .entries(ApplicationEntries.WIN)
+                    .put("a", new JournalEntryKind.Text("private"), Instant.EPOCH);
             Map<String, String> seen = new TreeMap<>();
             try (var files = Files.list(folder)) {
                 for (Path file : files.toList()) {

@@ -2,6 +2,7 @@ package onsite.app.platform.store;
 
 import java.nio.file.Path;
 import java.util.List;
+import onsite.app.platform.store.database.MigrationRunner;
 import onsite.testing.TestPostgreSql;
 import org.flywaydb.core.Flyway;
 import org.postgresql.ds.PGSimpleDataSource;
@@ -10,13 +11,13 @@ import org.postgresql.ds.PGSimpleDataSource;
 public enum Databases {
     SQLITE {
         @Override
-        Store open(Path folder, String name) {
+        public Store open(Path folder, String name) {
             return Store.open(folder.resolve(name + ".db"));
         }
     },
     POSTGRESQL {
         @Override
-        Store open(Path folder, String name) {
+        public Store open(Path folder, String name) {
             return Store.open(newPostgreSql());
         }
     };
@@ -50,5 +51,5 @@ public enum Databases {
     }
 
     /// Opens an empty database.
-    abstract Store open(Path folder, String name);
+    public abstract Store open(Path folder, String name);
 }

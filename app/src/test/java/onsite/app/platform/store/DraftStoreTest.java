@@ -18,6 +18,7 @@ import onsite.app.platform.rounds.ImportedRoundValidator;
 import onsite.app.platform.store.Draft.Origin;
 import onsite.app.platform.store.Draft.Saved;
 import onsite.app.platform.store.Draft.Text;
+import onsite.app.platform.store.export.ExportArchive;
 import onsite.exercise.Language;
 import onsite.exercise.Slug;
 import org.flywaydb.core.Flyway;
@@ -176,13 +177,13 @@ class DraftStoreTest {
 
     private static String exported(Store store) throws IOException {
         var out = new ByteArrayOutputStream();
-        new ExportArchive(store, store.journal(), ImportedRoundValidator::complaint).write(out, NOON);
+        new ExportArchive(store, store.journal(), ImportedRoundValidator::check).write(out, NOON);
         return out.toString(StandardCharsets.UTF_8);
     }
 
     private Map<String, Integer> imported(String export) throws IOException {
         var in = new ByteArrayInputStream(export.getBytes(StandardCharsets.UTF_8));
-        return new ExportArchive(store, store.journal(), ImportedRoundValidator::complaint)
+        return new ExportArchive(store, store.journal(), ImportedRoundValidator::check)
                 .read(in, "backup.json")
                 .added();
     }
@@ -207,7 +208,7 @@ class DraftStoreTest {
         type("begun here", "a", 1, 0, NOON);
         String before = exported(store);
         try (Store other = Store.open(directory.resolve("other.db"))) {
-            new ExportArchive(other, other.journal(), ImportedRoundValidator::complaint)
+            new ExportArchive(other, other.journal(), ImportedRoundValidator::check)
                     .read(new ByteArrayInputStream(before.getBytes(StandardCharsets.UTF_8)), "before.json");
             long version = other.journal().drafts().find(EDITOR).orElseThrow().version();
             other.journal()
@@ -247,7 +248,7 @@ class DraftStoreTest {
             other.journal().drafts().save(EDITOR, old, Origin.UNKNOWN, 0, List.of(), NOON.minusSeconds(600_000));
             type("typed here today", "a", 1, 0, NOON);
             var export = new ByteArrayInputStream(exported(store).getBytes(StandardCharsets.UTF_8));
-            new ExportArchive(other, other.journal(), ImportedRoundValidator::complaint).read(export, "backup.json");
+            new ExportArchive(other, other.journal(), ImportedRoundValidator::check).read(export, "backup.json");
             assertThat(text(other)).isEqualTo(old.source());
 
             imported(exported(other));

@@ -24,6 +24,11 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.Predicate;
 import onsite.app.platform.rounds.ImportedRoundValidator;
+import onsite.app.platform.schedule.ApplicationStore;
+import onsite.app.platform.store.export.ExportArchive;
+import onsite.app.platform.store.export.ImportConflict;
+import onsite.app.platform.store.export.ImportResult;
+import onsite.app.platform.stories.StoryEntries;
 import onsite.app.study.imports.ImportReport;
 import onsite.career.application.Application;
 import onsite.career.application.ApplicationOutcome;
@@ -61,12 +66,12 @@ class EditedExportTest {
 
     private String export(Journal journal) throws IOException {
         var out = new ByteArrayOutputStream();
-        new ExportArchive(store, journal, ImportedRoundValidator::complaint).write(out, LATER);
+        new ExportArchive(store, journal, ImportedRoundValidator::check).write(out, LATER);
         return out.toString(StandardCharsets.UTF_8);
     }
 
     private ImportResult read(byte[] file, Predicate<ImportConflict> replace) throws IOException {
-        return new ExportArchive(store, store.journal(), ImportedRoundValidator::complaint)
+        return new ExportArchive(store, store.journal(), ImportedRoundValidator::check)
                 .read(new ByteArrayInputStream(file), "mine.json", replace, LATER);
     }
 
@@ -76,7 +81,7 @@ class EditedExportTest {
 
     private String title() {
         return store.journal()
-                .entries(JournalEntryKind.STORY)
+                .entries(StoryEntries.KIND)
                 .find("a")
                 .orElseThrow()
                 .body()
@@ -101,9 +106,9 @@ class EditedExportTest {
     @Test
     void aStoryThatChangedOnBothComputersIsNamed() throws Exception {
         Journal laptop = store.journal(store.person("laptop", LATER));
-        laptop.entries(JournalEntryKind.STORY).put("a", FullJournal.story("Deadlock"), FullJournal.NOON);
-        laptop.entries(JournalEntryKind.STORY).put("a", FullJournal.story("On the train"), LATER.minusSeconds(5));
-        store.journal().entries(JournalEntryKind.STORY).put("a", FullJournal.story("At home"), LATER);
+        laptop.entries(StoryEntries.KIND).put("a", FullJournal.story("Deadlock"), FullJournal.NOON);
+        laptop.entries(StoryEntries.KIND).put("a", FullJournal.story("On the train"), LATER.minusSeconds(5));
+        store.journal().entries(StoryEntries.KIND).put("a", FullJournal.story("At home"), LATER);
 
         assertThat(read(export(laptop), _ -> false).differences())
                 .extracting(ImportConflict::name)
@@ -112,7 +117,7 @@ class EditedExportTest {
         read(export(laptop), _ -> true);
         assertThat(title()).isEqualTo("On the train");
 
-        laptop.entries(JournalEntryKind.STORY).put("a", FullJournal.story("Next day"), LATER.plusSeconds(90_000));
+        laptop.entries(StoryEntries.KIND).put("a", FullJournal.story("Next day"), LATER.plusSeconds(90_000));
         assertThat(read(export(laptop), _ -> false).overtaken())
                 .flatMap(ImportConflict::fields)
                 .containsExactly(new ImportConflict.Field("title", "On the train", "Next day"));
@@ -136,7 +141,7 @@ class EditedExportTest {
     }
 
     private void change(Journal journal, Application after, int secondsAgo) {
-        journal.applications().add(INITECH, after, Optional.empty(), LATER.minusSeconds(secondsAgo));
+        new ApplicationStore(journal).add(INITECH, after, Optional.empty(), LATER.minusSeconds(secondsAgo));
     }
 
     /// Another computer, with the same application as this one.
@@ -148,10 +153,11 @@ class EditedExportTest {
     }
 
     private TrackedApplication initech() {
-        return store.journal().applications().all(ZoneOffset.UTC).stream()
-                .filter(each -> each.id().equals(INITECH.text()))
-                .findFirst()
-                .orElseThrow();
+        return new ApplicationStore(store.journal())
+                .all(ZoneOffset.UTC).stream()
+                        .filter(each -> each.id().equals(INITECH.text()))
+                        .findFirst()
+                        .orElseThrow();
     }
 
     @Test
@@ -197,7 +203,8 @@ class EditedExportTest {
     @Test
     void aStepThatHidesNothingIsNoDifference() throws Exception {
         Journal laptop = laptop();
-        laptop.applications().add(INITECH, application("", ""), Optional.of(EmailType.STATUS), LATER.minusSeconds(20));
+        new ApplicationStore(laptop)
+                .add(INITECH, application("", ""), Optional.of(EmailType.STATUS), LATER.minusSeconds(20));
         change(store.journal(), application("Dana", ""), 10);
 
         assertThat(read(export(laptop), _ -> false))
@@ -278,7 +285,7 @@ class EditedExportTest {
                 }
             }
             if (random.nextBoolean()) {
-                store.journal().entries(JournalEntryKind.STORY).put("a", FullJournal.story("Mine " + seed), LATER);
+                store.journal().entries(StoryEntries.KIND).put("a", FullJournal.story("Mine " + seed), LATER);
             }
             String mine = title();
             boolean replace = random.nextBoolean();

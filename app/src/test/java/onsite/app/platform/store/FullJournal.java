@@ -10,11 +10,24 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import onsite.app.career.applications.ApplicationEntries;
+import onsite.app.career.negotiation.NegotiationEntries;
+import onsite.app.career.offers.OfferEntries;
 import onsite.app.exercises.coding.Judgements;
+import onsite.app.platform.attempts.HintLog;
+import onsite.app.platform.attempts.HintLog.Help;
+import onsite.app.platform.attempts.PracticeEntry;
+import onsite.app.platform.attempts.PracticeEntryLog;
+import onsite.app.platform.registry.CustomExercise;
+import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.RoundPlan;
-import onsite.app.platform.store.HintLog.Help;
+import onsite.app.platform.schedule.ApplicationStore;
+import onsite.app.platform.schedule.StoredInterviewTarget;
+import onsite.app.platform.session.SessionEventLog;
 import onsite.app.platform.store.JournalEntryKind.Fields;
 import onsite.app.platform.store.JournalEntryKind.Text;
+import onsite.app.platform.stories.StoryEntries;
+import onsite.app.study.plan.DailyTodoList;
 import onsite.career.application.Application;
 import onsite.career.application.ApplicationStage;
 import onsite.career.application.EmailType;
@@ -32,7 +45,7 @@ import onsite.exercise.interview.Level;
 
 /// A journal with something of every kind.
 public final class FullJournal {
-    static final Instant NOON = Instant.parse("2026-03-02T12:00:00Z");
+    public static final Instant NOON = Instant.parse("2026-03-02T12:00:00Z");
     private static final Slug TWO_SUM = new Slug("two-sum");
     static final DraftKey EDITOR = new DraftKey.OfProblem(TWO_SUM, Language.JAVA);
 
@@ -79,10 +92,10 @@ public final class FullJournal {
                         0,
                         List.of(Draft.Text.of("first try")),
                         NOON);
-        journal.hints().record(TWO_SUM, Help.EDITORIAL, 0, NOON);
+        new HintLog(journal).record(TWO_SUM, Help.EDITORIAL, 0, NOON);
         var card = ExerciseId.card(new Slug("a-card"));
-        journal.done().add(PracticeEntry.rated(card, Rating.HARD, Duration.ofMillis(1_200), NOON));
-        journal.done()
+        new PracticeEntryLog(journal).add(PracticeEntry.rated(card, Rating.HARD, Duration.ofMillis(1_200), NOON));
+        new PracticeEntryLog(journal)
                 .add(new PracticeEntry(
                         id.text(),
                         ExerciseId.problem(TWO_SUM),
@@ -90,29 +103,29 @@ public final class FullJournal {
                         "Solved at once.",
                         Duration.ofMinutes(9),
                         NOON));
-        journal.done().correct(id, Rating.EASY, NOON.plusSeconds(3));
+        new PracticeEntryLog(journal).correct(id, Rating.EASY, NOON.plusSeconds(3));
         SessionId session = SessionId.next(random);
         var round = RoundPlan.single(TWO_SUM, 45).json().put("note", "ü");
-        journal.sessions().append(session, MockEventLog.Kind.ROUND, round, NOON);
-        journal.sessions().append(session, MockEventLog.Kind.ENDED, round, NOON);
+        new MockEventLog(journal).append(session, MockEventLog.Kind.ROUND, round, NOON);
+        new MockEventLog(journal).append(session, MockEventLog.Kind.ENDED, round, NOON);
         Application application = Application.to("A & Co", "SRE");
-        journal.applications().add(id, application, Optional.of(EmailType.THANKS), NOON);
-        journal.applications().add(id, application.at(ApplicationStage.SCREEN), Optional.empty(), NOON);
-        journal.applications().date(id, NOON, LocalDate.of(2026, 2, 3), NOON);
-        journal.entries(JournalEntryKind.SIGNATURE).put(new Text("Ada"), NOON);
-        journal.sessionEvents(JournalEntryKind.NEGOTIATION)
+        new ApplicationStore(journal).add(id, application, Optional.of(EmailType.THANKS), NOON);
+        new ApplicationStore(journal).add(id, application.at(ApplicationStage.SCREEN), Optional.empty(), NOON);
+        new ApplicationStore(journal).date(id, NOON, LocalDate.of(2026, 2, 3), NOON);
+        journal.entries(ApplicationEntries.SIGNATURE).put(new Text("Ada"), NOON);
+        new SessionEventLog(journal, NegotiationEntries.KIND)
                 .begin(new SessionEventLog.StoredSession(
                         id, List.of(new SessionEventLog.StoredEvent(Map.of("seed", "7"), NOON))));
-        journal.entries(JournalEntryKind.OFFER).put(id.text(), new Fields(Map.of("company", "A & Co")), NOON);
-        journal.entries(JournalEntryKind.WISHES).put(new Fields(Map.of("limit", "100K")), NOON);
-        journal.entries(JournalEntryKind.STORY).put("a", story("Deadlock"), NOON);
-        journal.entries(JournalEntryKind.TARGET).put(target(180, NOON), NOON);
+        journal.entries(OfferEntries.OFFER).put(id.text(), new Fields(Map.of("company", "A & Co")), NOON);
+        journal.entries(OfferEntries.WISHES).put(new Fields(Map.of("limit", "100K")), NOON);
+        journal.entries(StoryEntries.KIND).put("a", story("Deadlock"), NOON);
+        journal.entries(StoredInterviewTarget.KIND).put(target(180, NOON), NOON);
         var maze = new CustomExercise("maze", "Maze", "", "graphs", Difficulty.HARD, 50, NOON);
-        journal.entries(JournalEntryKind.OWN_EXERCISE).put("maze", maze, NOON);
-        journal.entries(JournalEntryKind.WIN).put(id.text(), new Text("I slept well"), NOON);
-        journal.entries(JournalEntryKind.WIN).remove(id.text(), NOON.plusSeconds(2));
+        journal.entries(CustomExercise.KIND).put("maze", maze, NOON);
+        journal.entries(ApplicationEntries.WIN).put(id.text(), new Text("I slept well"), NOON);
+        journal.entries(ApplicationEntries.WIN).remove(id.text(), NOON.plusSeconds(2));
         var step = new DailyTodoList.Step("mock", "Mock round", "/mocks", List.of(), 60, false);
-        journal.entries(JournalEntryKind.DAY).put("2026-03-02", new DailyTodoList(List.of(step), Instant.EPOCH), NOON);
+        journal.entries(DailyTodoList.KIND).put("2026-03-02", new DailyTodoList(List.of(step), Instant.EPOCH), NOON);
         return id;
     }
 }

@@ -11,6 +11,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
+import onsite.app.platform.store.export.ImportResult;
+import onsite.app.platform.store.export.LoadedExport;
 import onsite.exercise.Language;
 import org.jdbi.v3.core.Handle;
 import org.junit.jupiter.api.Tag;

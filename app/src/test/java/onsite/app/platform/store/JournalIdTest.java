@@ -9,6 +9,7 @@ import java.util.List;
 import onsite.app.ApiClient;
 import onsite.app.Server;
 import onsite.app.TestContext;
+import onsite.app.platform.store.erasure.Erasure;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Element;
 import org.junit.jupiter.api.Test;
@@ -26,7 +27,7 @@ class JournalIdTest {
                 Store store = Store.open(new DataFolder(home).database())) {
             var api = new ApiClient(server);
             Element before = journal(api);
-            var markers = store.journal().entries(JournalEntryKind.ERASURE);
+            var markers = store.journal().entries(Erasure.KIND);
 
             markers.append(Erasure.id("note", "two-sum"), new Erasure(List.of(), 0), Instant.EPOCH);
             assertThat(journal(api).attr("content")).isEqualTo(before.attr("content"));

@@ -23,10 +23,17 @@ import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
+import onsite.app.career.negotiation.NegotiationEntries;
 import onsite.app.exercises.coding.Judgements;
+import onsite.app.platform.practice.JudgedSubmissionQueries;
 import onsite.app.platform.rounds.ImportedRoundValidator;
+import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.RoundPlan;
+import onsite.app.platform.schedule.StoredInterviewTarget;
+import onsite.app.platform.session.SessionEventLog;
 import onsite.app.platform.store.JournalEntryKind.Fields;
+import onsite.app.platform.store.export.ExportArchive;
+import onsite.app.platform.stories.StoryEntries;
 import onsite.career.story.Story;
 import onsite.exercise.Language;
 import onsite.exercise.Slug;
@@ -35,20 +42,20 @@ import onsite.exercise.TestScope;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What a person did, on every database that Onsite supports.
-class JournalTest {
+public class JournalTest {
     private static final Slug TWO_SUM = new Slug("two-sum");
 
     @TempDir
     private Path folder;
 
-    static String exported(Store store, Journal journal) throws IOException {
+    public static String exported(Store store, Journal journal) throws IOException {
         var out = new ByteArrayOutputStream();
-        new ExportArchive(store, journal, ImportedRoundValidator::complaint).write(out, NOON);
+        new ExportArchive(store, journal, ImportedRoundValidator::check).write(out, NOON);
         return out.toString(StandardCharsets.UTF_8);
     }
 
-    static Map<String, Integer> imported(Store store, Journal journal, String text) throws IOException {
-        return new ExportArchive(store, journal, ImportedRoundValidator::complaint)
+    public static Map<String, Integer> imported(Store store, Journal journal, String text) throws IOException {
+        return new ExportArchive(store, journal, ImportedRoundValidator::check)
                 .read(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), "backup.json")
                 .added();
     }
@@ -66,15 +73,12 @@ class JournalTest {
             assertThat(bob.history().newest(Optional.empty(), Optional.empty(), 9))
                     .isEmpty();
             assertThat(bob.drafts().find(EDITOR)).isEmpty();
-            assertThat(bob.practice().unrated(0).exercises()).isEmpty();
+            assertThat(new JudgedSubmissionQueries(bob).unrated(0).exercises()).isEmpty();
             assertThat(store.person("ada", NOON)).isEqualTo(ada.person());
 
-            bob.entries(JournalEntryKind.STORY).put("a", story("Mine"), NOON);
+            bob.entries(StoryEntries.KIND).put("a", story("Mine"), NOON);
             bob.drafts().save(EDITOR, Draft.Text.of("mine"), Draft.Origin.UNKNOWN, 0, List.of(), NOON);
-            assertThat(ada.entries(JournalEntryKind.STORY)
-                            .find("a")
-                            .orElseThrow()
-                            .body())
+            assertThat(ada.entries(StoryEntries.KIND).find("a").orElseThrow().body())
                     .isEqualTo(story("Deadlock"));
             assertThat(ada.drafts().find(EDITOR).orElseThrow().text().source()).isEqualTo("class");
         }
@@ -115,7 +119,7 @@ class JournalTest {
     @OnBothDatabases
     void theNewestEntryCountsThoughTheClockWasSetBack(Databases database) {
         try (Store store = database.open(folder, "store")) {
-            JournalEntries<StoredInterviewTarget> targets = store.journal().entries(JournalEntryKind.TARGET);
+            JournalEntries<StoredInterviewTarget> targets = store.journal().entries(StoredInterviewTarget.KIND);
             assertThat(targets.only()).isEmpty();
             targets.put(target(180, NOON), Instant.parse("2199-12-31T23:59:59.999Z"));
             targets.put(target(60, NOON), NOON);
@@ -127,7 +131,7 @@ class JournalTest {
     @OnBothDatabases
     void whatWasRemovedCanBeRestored(Databases database) {
         try (Store store = database.open(folder, "store")) {
-            JournalEntries<Story> stories = store.journal().entries(JournalEntryKind.STORY);
+            JournalEntries<Story> stories = store.journal().entries(StoryEntries.KIND);
             stories.put("a", story("A"), NOON);
             stories.put("b", story("B"), NOON.plusSeconds(1));
 
@@ -146,16 +150,16 @@ class JournalTest {
     void twoComputersThatExchangeExportsAgree(Databases database) throws Exception {
         try (Store here = database.open(folder, "here");
                 Store there = database.open(folder, "there")) {
-            here.journal().entries(JournalEntryKind.STORY).put("a", story("First"), NOON);
+            here.journal().entries(StoryEntries.KIND).put("a", story("First"), NOON);
             imported(there, there.journal(), exported(here, here.journal()));
-            there.journal().entries(JournalEntryKind.STORY).put("a", story("Second"), NOON.plusSeconds(1));
-            here.journal().entries(JournalEntryKind.STORY).put("a", story("Third"), NOON.plusSeconds(2));
+            there.journal().entries(StoryEntries.KIND).put("a", story("Second"), NOON.plusSeconds(1));
+            here.journal().entries(StoryEntries.KIND).put("a", story("Third"), NOON.plusSeconds(2));
 
             imported(there, there.journal(), exported(here, here.journal()));
             imported(here, here.journal(), exported(there, there.journal()));
 
             for (Store store : List.of(here, there)) {
-                assertThat(store.journal().entries(JournalEntryKind.STORY).current())
+                assertThat(store.journal().entries(StoryEntries.KIND).current())
                         .extracting(entry -> entry.body().title())
                         .containsExactly("Third");
             }
@@ -166,11 +170,9 @@ class JournalTest {
     void aTalkWithADamagedIdIsSkipped(Databases database) {
         try (Store store = database.open(folder, "store")) {
             SubmissionId id = fill(store, store.journal(), new Random(1));
-            store.journal().entries(JournalEntryKind.NEGOTIATION).append("?", new Fields(Map.of()), NOON);
+            store.journal().entries(NegotiationEntries.KIND).append("?", new Fields(Map.of()), NOON);
 
-            assertThat(store.journal()
-                            .sessionEvents(JournalEntryKind.NEGOTIATION)
-                            .latest(9))
+            assertThat(new SessionEventLog(store.journal(), NegotiationEntries.KIND).latest(9))
                     .extracting(SessionEventLog.StoredSession::id)
                     .containsExactly(id);
         }
@@ -183,8 +185,7 @@ class JournalTest {
             SessionId session = SessionId.next(new Random(1));
             var body = RoundPlan.single(TWO_SUM, 45).json();
             List<Callable<Integer>> writers = IntStream.range(0, 100)
-                    .<Callable<Integer>>mapToObj(_ -> () -> store.journal()
-                            .sessions()
+                    .<Callable<Integer>>mapToObj(_ -> () -> new MockEventLog(store.journal())
                             .append(session, MockEventLog.Kind.NOTES, body, NOON)
                             .seq())
                     .toList();
@@ -193,7 +194,7 @@ class JournalTest {
                 places.add(written.get());
             }
             assertThat(places).hasSize(100);
-            assertThat(store.journal().sessions().of(session)).hasSize(100);
+            assertThat(new MockEventLog(store.journal()).of(session)).hasSize(100);
         }
     }
 
@@ -207,12 +208,14 @@ class JournalTest {
 
             store.submissions().announced(id, Judgements.wrong(), NOON);
             assertThat(store.submissions().unexplained()).containsExactly(id);
-            assertThat(store.journal().practice().unrated(0).exercises()).hasSize(1);
+            assertThat(new JudgedSubmissionQueries(store.journal()).unrated(0).exercises())
+                    .hasSize(1);
             store.submissions().judged(id, Judgements.wrong(), NOON);
 
             assertThat(store.submissions().owed()).isEmpty();
             assertThat(store.submissions().unexplained()).isEmpty();
-            assertThat(store.journal().practice().unrated(0).exercises()).hasSize(1);
+            assertThat(new JudgedSubmissionQueries(store.journal()).unrated(0).exercises())
+                    .hasSize(1);
             assertThat(store.journal().history().standings()).hasSize(1);
         }
     }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
 import java.util.List;
+import onsite.app.platform.attempts.PracticeEntryLog;
+import onsite.app.platform.lessons.LessonEntries;
 import onsite.app.platform.store.JournalEntryKind.Text;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -31,7 +33,7 @@ class KnownStampsTest {
             long before = store.queries();
             for (int i = 0; i < 100; i++) {
                 assertThat(lessons()).isEmpty();
-                assertThat(store.journal(ada).done().newest()).isZero();
+                assertThat(new PracticeEntryLog(store.journal(ada)).newest()).isZero();
             }
             return store.queries() - before;
         });
@@ -77,11 +79,11 @@ class KnownStampsTest {
     }
 
     private void finishLesson(Store server) {
-        server.journal(ada).entries(JournalEntryKind.LESSON).put("caching", new Text("read"), NOW);
+        server.journal(ada).entries(LessonEntries.KIND).put("caching", new Text("read"), NOW);
     }
 
     private List<String> lessons() {
-        return store.journal(ada).entries(JournalEntryKind.LESSON).current().stream()
+        return store.journal(ada).entries(LessonEntries.KIND).current().stream()
                 .map(JournalEntry::id)
                 .toList();
     }

@@ -15,7 +15,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
+import onsite.app.career.applications.ApplicationEntries;
 import onsite.app.exercises.coding.Judgements;
+import onsite.app.platform.attempts.PracticeEntry;
+import onsite.app.platform.attempts.PracticeEntryLog;
+import onsite.app.platform.practice.JudgedSubmissionQueries;
+import onsite.app.platform.store.export.ExportArchive;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
 import onsite.exercise.Slug;
@@ -60,7 +65,7 @@ class MuchDataTest {
     }
 
     private static JournalEntries<JournalEntryKind.Text> wins(Store store) {
-        return store.journal().entries(JournalEntryKind.WIN);
+        return store.journal().entries(ApplicationEntries.WIN);
     }
 
     private SubmissionId submit(Store to, String problem, String code) {
@@ -101,7 +106,7 @@ class MuchDataTest {
 
     @Test
     void theSearchForUnratedSubmissionsSkipsRatedOnesButNeverOneThatIsJudgedLate() {
-        JudgedSubmissionQueries practice = store.journal().practice();
+        JudgedSubmissionQueries practice = new JudgedSubmissionQueries(store.journal());
         rate(submit(store, "first", "class"));
         SubmissionId late = submit(store, "late", "class");
         rate(submit(store, "third", "class"));
@@ -117,7 +122,8 @@ class MuchDataTest {
     private void rate(SubmissionId id) {
         store.submissions().judged(id, Judgements.wrong(), NOON);
         var exercise = ExerciseId.of("any");
-        store.journal().done().add(new PracticeEntry(id.text(), exercise, Optional.empty(), "WA", Duration.ZERO, NOON));
+        new PracticeEntryLog(store.journal())
+                .add(new PracticeEntry(id.text(), exercise, Optional.empty(), "WA", Duration.ZERO, NOON));
     }
 
     @Test
@@ -128,9 +134,9 @@ class MuchDataTest {
             String code = "x".repeat(200_000);
             full.inTransaction(PersonId.LOCAL, () -> IntStream.range(0, count).forEach(_ -> submit(full, "a", code)));
             wins(full).put("a", new JournalEntryKind.Text("a"), NOON);
-            new ExportArchive(full, full.journal(), _ -> Optional.empty()).write(export, NOON);
+            new ExportArchive(full, full.journal(), (_, _, _) -> Optional.empty()).write(export, NOON);
         }
-        var archive = new ExportArchive(store, store.journal(), _ -> Optional.empty());
+        var archive = new ExportArchive(store, store.journal(), (_, _, _) -> Optional.empty());
         store.write(
                 GroupScope.EVERYTHING,
                 handle -> handle.execute("create trigger crash before insert on submissions"

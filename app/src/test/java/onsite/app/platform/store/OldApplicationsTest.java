@@ -6,6 +6,8 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.ZoneOffset;
 import java.util.List;
+import onsite.app.platform.schedule.ApplicationStore;
+import onsite.app.platform.store.database.MigrationRunner;
 import onsite.career.application.TrackedApplication;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -72,7 +74,7 @@ class OldApplicationsTest {
 
         List<TrackedApplication> all;
         try (Store store = Store.open(temp.resolve("onsite.db"))) {
-            all = store.journal().applications().all(ZoneOffset.UTC);
+            all = new ApplicationStore(store.journal()).all(ZoneOffset.UTC);
         }
 
         assertThat(all)

@@ -15,4 +15,4 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("both-databases")
 @ParameterizedTest
 @MethodSource("onsite.app.platform.store.Databases#chosen")
-@interface OnBothDatabases {}
+public @interface OnBothDatabases {}

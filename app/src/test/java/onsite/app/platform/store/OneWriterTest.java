@@ -14,8 +14,12 @@ import java.util.Random;
 import java.util.concurrent.FutureTask;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import onsite.app.career.applications.ApplicationEntries;
 import onsite.app.exercises.coding.Judgements;
-import onsite.app.platform.store.ApplicationStore.ImportedApplication;
+import onsite.app.platform.attempts.PracticeEntry;
+import onsite.app.platform.attempts.PracticeEntryLog;
+import onsite.app.platform.schedule.ApplicationStore;
+import onsite.app.platform.schedule.ApplicationStore.ImportedApplication;
 import onsite.career.application.Application;
 import onsite.career.application.ApplicationStage;
 import onsite.career.application.TrackedApplication;
@@ -42,7 +46,7 @@ class OneWriterTest {
     void aSaveWaitsForAnImportAndOutlastsItsFailure(Databases database) throws Exception {
         try (Store store = database.open(folder, "store")) {
             Journal journal = store.journal();
-            JournalEntries<JournalEntryKind.Text> wins = journal.entries(JournalEntryKind.WIN);
+            JournalEntries<JournalEntryKind.Text> wins = journal.entries(ApplicationEntries.WIN);
             var saving = new Thread(() -> wins.put("save", new JournalEntryKind.Text("a"), NOON));
 
             assertThatThrownBy(() -> journal.imports().from("a table", () -> {
@@ -73,7 +77,7 @@ class OneWriterTest {
     private List<ImportedApplication> paste(Journal journal, int count, Function<Application, String> key) {
         List<ImportedApplication> list =
                 IntStream.range(0, count).mapToObj(OneWriterTest::onsite).toList();
-        return journal.applications().addMissing(list, key, ZoneOffset.UTC, NOON, random);
+        return new ApplicationStore(journal).addMissing(list, key, ZoneOffset.UTC, NOON, random);
     }
 
     @OnBothDatabases
@@ -84,7 +88,7 @@ class OneWriterTest {
             assertThat(paste(store.journal(), ROWS, Application::company)).hasSize(ROWS);
 
             assertThat(store.queries() - before).isLessThan(10);
-            List<TrackedApplication> all = store.journal().applications().all(ZoneOffset.UTC);
+            List<TrackedApplication> all = new ApplicationStore(store.journal()).all(ZoneOffset.UTC);
             assertThat(all).hasSize(ROWS);
             assertThat(all.getLast().now()).isEqualTo(onsite(ROWS - 1).application());
             assertThat(all.getLast().changes().getFirst().on()).hasToString("2026-10-05");
@@ -106,14 +110,14 @@ class OneWriterTest {
             });
 
             assertThat(second.get()).containsExactly(onsite(2));
-            assertThat(journal.applications().all(ZoneOffset.UTC)).hasSize(3);
+            assertThat(new ApplicationStore(journal).all(ZoneOffset.UTC)).hasSize(3);
         }
     }
 
     @OnBothDatabases
     void aChangeComesLastInItsApplicationEvenIfTheClockWasSetBack(Databases database) {
         try (Store store = database.open(folder, "store")) {
-            ApplicationStore applications = store.journal().applications();
+            ApplicationStore applications = new ApplicationStore(store.journal());
             TrackedApplication first = applications(store).getFirst();
             Application offer = first.now().at(ApplicationStage.OFFER);
 
@@ -127,17 +131,17 @@ class OneWriterTest {
 
     private List<TrackedApplication> applications(Store store) {
         assertThat(paste(store.journal(), 2, Application::company)).hasSize(2);
-        return store.journal().applications().all(ZoneOffset.UTC);
+        return new ApplicationStore(store.journal()).all(ZoneOffset.UTC);
     }
 
     @OnBothDatabases
     void practiceThatIsKnownAlreadyNeedsNoWriter(Databases database) {
         try (Store store = database.open(folder, "store")) {
             PracticeEntry done = PracticeEntry.rated(ExerciseId.of("a"), Rating.GOOD, Duration.ofMinutes(9), NOON);
-            store.journal().done().add(done);
+            new PracticeEntryLog(store.journal()).add(done);
             double before = store.writingSeconds();
 
-            store.journal().done().add(done);
+            new PracticeEntryLog(store.journal()).add(done);
 
             assertThat(store.writingSeconds()).isEqualTo(before);
         }

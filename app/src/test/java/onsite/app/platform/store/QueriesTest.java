@@ -13,7 +13,10 @@ import java.util.stream.IntStream;
 import onsite.app.ApiClient;
 import onsite.app.Server;
 import onsite.app.TestContext;
+import onsite.app.platform.attempts.PracticeEntry;
+import onsite.app.platform.attempts.PracticeEntryLog;
 import onsite.app.platform.command.CommandContext;
+import onsite.app.platform.registry.CustomExercise;
 import onsite.coach.memory.Rating;
 import onsite.exercise.Difficulty;
 import onsite.exercise.ExerciseId;
@@ -51,9 +54,10 @@ class QueriesTest {
     }
 
     private static void practice(Journal journal, String id, Instant at) {
-        journal.entries(JournalEntryKind.OWN_EXERCISE)
+        journal.entries(CustomExercise.KIND)
                 .put(id, new CustomExercise(id, "Elsewhere " + id, "", "", Difficulty.EASY, 20, at), at);
-        journal.done().add(PracticeEntry.rated(ExerciseId.own(id), Rating.GOOD, Duration.ofMinutes(20), at));
+        new PracticeEntryLog(journal)
+                .add(PracticeEntry.rated(ExerciseId.own(id), Rating.GOOD, Duration.ofMinutes(20), at));
     }
 
     private static double queries(ApiClient api) throws Exception {

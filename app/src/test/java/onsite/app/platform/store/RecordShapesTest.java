@@ -14,6 +14,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import onsite.app.platform.store.database.MigrationRunner;
 import onsite.interviewer.Topic;
 import org.junit.jupiter.api.Test;
 
@@ -25,7 +26,7 @@ class RecordShapesTest {
     @Test
     void recordsChangeOnlyWithTheVersion() throws IOException {
         SortedSet<String> shapes = new TreeSet<>();
-        JournalEntryKind.all().forEach(kind -> describe(kind.word(), kind.type(), shapes));
+        JournalSchema.INSTALLED.kinds().forEach(kind -> describe(kind.word(), kind.type(), shapes));
         Files.write(Path.of("target").resolve(RECORDED.getFileName()), shapes);
 
         assertThat(Files.exists(RECORDED) ? Files.readAllLines(RECORDED) : List.<String>of())

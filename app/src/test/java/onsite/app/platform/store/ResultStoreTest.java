@@ -18,8 +18,11 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import onsite.app.TestContent;
 import onsite.app.exercises.coding.Judgements;
+import onsite.app.group.people.MemberStore;
+import onsite.app.platform.rounds.KeptRound;
 import onsite.app.platform.rounds.MockEvent;
 import onsite.app.platform.rounds.MockEventCodec;
+import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.RoundPlan;
 import onsite.app.platform.rounds.RoundResults;
 import onsite.app.platform.rounds.RoundRule;
@@ -180,8 +183,8 @@ class ResultStoreTest {
             finishAccepted(store);
             result(store, TODAY);
             PersonId person = store.person("gone", NOON);
-            ResultStore<KeptRound> theirs = store.journal(person).roundResults();
-            store.members().remove(person);
+            ResultStore<KeptRound> theirs = store.journal(person).results(KeptRound.KIND);
+            new MemberStore(store).remove(person);
 
             theirs.keep(ROUND.text(), stored(store).getFirst(), _ -> true, END);
 
@@ -200,7 +203,7 @@ class ResultStoreTest {
     }
 
     private static void add(Store store, MockEvent event, Instant at) {
-        MockEventCodec.append(store.journal().sessions(), ROUND, event, at);
+        MockEventCodec.append(new MockEventLog(store.journal()), ROUND, event, at);
     }
 
     private static void submit(Store store, Instant at) {
@@ -215,7 +218,7 @@ class ResultStoreTest {
     }
 
     private static List<KeptRound> stored(Store store) {
-        return store.journal().roundResults().all(ROUND.text());
+        return store.journal().results(KeptRound.KIND).all(ROUND.text());
     }
 
     private static RoundResult result(Store store, RoundRule rule) {
@@ -227,7 +230,7 @@ class ResultStoreTest {
         Journal journal = store.journal();
         var scorer = new RoundScorer(
                 journal, TestContent.all().catalog(), List::of, _ -> Optional.empty(), _ -> rule, clock);
-        RoundState round = RoundState.of(journal.sessions().of(ROUND)).orElseThrow();
+        RoundState round = RoundState.of(new MockEventLog(journal).of(ROUND)).orElseThrow();
         return new RoundResults(journal, scorer, Map.of(), clock).of(round);
     }
 

@@ -15,7 +15,9 @@ import java.util.Random;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import onsite.app.platform.rounds.ImportedRoundValidator;
+import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.RoundPlan;
+import onsite.app.platform.store.export.ExportArchive;
 import onsite.exercise.Language;
 import onsite.exercise.Slug;
 import org.junit.jupiter.api.AfterEach;
@@ -40,8 +42,8 @@ class SessionArchiveTest {
         full = Store.open(directory.resolve("full.db"));
         empty = Store.open(directory.resolve("empty.db"));
         var body = RoundPlan.single(new Slug("two-sum"), 45).json().put("note", "ü");
-        full.journal().sessions().append(session, MockEventLog.Kind.ROUND, body, NOON);
-        full.journal().sessions().append(session, MockEventLog.Kind.ENDED, body, NOON);
+        new MockEventLog(full.journal()).append(session, MockEventLog.Kind.ROUND, body, NOON);
+        new MockEventLog(full.journal()).append(session, MockEventLog.Kind.ENDED, body, NOON);
         full.journal()
                 .drafts()
                 .save(
@@ -61,12 +63,12 @@ class SessionArchiveTest {
 
     private static String exported(Store store) throws IOException {
         var out = new ByteArrayOutputStream();
-        new ExportArchive(store, store.journal(), ImportedRoundValidator::complaint).write(out, NOON);
+        new ExportArchive(store, store.journal(), ImportedRoundValidator::check).write(out, NOON);
         return out.toString(StandardCharsets.UTF_8);
     }
 
     private static Map<String, Integer> imported(Store store, String text) throws IOException {
-        return new ExportArchive(store, store.journal(), ImportedRoundValidator::complaint)
+        return new ExportArchive(store, store.journal(), ImportedRoundValidator::check)
                 .read(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), "backup.json")
                 .added();
     }
@@ -78,8 +80,8 @@ class SessionArchiveTest {
         assertThat(imported(empty, export)).isEqualTo(Map.of("session", 2, "drafts", 1));
         assertThat(imported(empty, export)).isEmpty();
         assertThat(exported(empty)).isEqualTo(export);
-        assertThat(empty.journal().sessions().of(session))
-                .isEqualTo(full.journal().sessions().of(session));
+        assertThat(new MockEventLog(empty.journal()).of(session))
+                .isEqualTo(new MockEventLog(full.journal()).of(session));
     }
 
     @ParameterizedTest
@@ -98,7 +100,7 @@ class SessionArchiveTest {
         assertThatThrownBy(() -> imported(empty, damaged))
                 .isInstanceOf(StoreException.class)
                 .hasMessageContaining(sentence);
-        assertThat(empty.journal().sessions().of(session)).isEmpty();
+        assertThat(new MockEventLog(empty.journal()).of(session)).isEmpty();
     }
 
     private static String replacedFirst(String text, String right, String wrong) {

@@ -21,6 +21,13 @@ import java.util.stream.IntStream;
 import onsite.app.ApiClient;
 import onsite.app.ServerProcess;
 import onsite.app.TestGroup;
+import onsite.app.career.applications.ApplicationEntries;
+import onsite.app.platform.registry.ExerciseNote;
+import onsite.app.platform.store.database.BackupService;
+import onsite.app.platform.store.database.MigrationRunner;
+import onsite.app.platform.store.database.SqliteBackend;
+import onsite.app.platform.store.erasure.Erasable;
+import onsite.app.platform.web.Role;
 import onsite.app.platform.web.TrashLink;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -110,7 +117,7 @@ class SignaledWriterTest {
         server.process().waitFor();
         sender.join();
         start();
-        assertThat(journal.entries(JournalEntryKind.WIN).current()).hasSize(moment + 1);
+        assertThat(journal.entries(ApplicationEntries.WIN).current()).hasSize(moment + 1);
         return response.state() == Future.State.SUCCESS && response.get();
     }
 
@@ -154,7 +161,7 @@ class SignaledWriterTest {
 
     @Test
     void anErasureIsUndoneOrFinishedByTheNextStart() throws Exception {
-        var notes = journal.entries(JournalEntryKind.NOTE);
+        var notes = journal.entries(ExerciseNote.KIND);
         var _ = notes.addMissing(
                 IntStream.range(0, NOTES)
                         .boxed()

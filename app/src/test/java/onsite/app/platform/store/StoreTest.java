@@ -15,11 +15,14 @@ import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
+import onsite.app.career.applications.ApplicationEntries;
 import onsite.app.exercises.coding.Judgements;
+import onsite.app.platform.attempts.HintLog;
+import onsite.app.platform.attempts.HintLog.Help;
 import onsite.app.platform.problemlists.SubmissionProgress;
 import onsite.app.platform.registry.ProblemQuery.State;
-import onsite.app.platform.store.HintLog.Help;
 import onsite.app.platform.store.JournalEntryKind.Text;
+import onsite.app.platform.store.database.MigrationRunner;
 import onsite.exercise.ComplexityClass;
 import onsite.exercise.Language;
 import onsite.exercise.Slug;
@@ -90,7 +93,7 @@ class StoreTest {
             other.execute("begin immediate");
 
             assertThatThrownBy(() ->
-                            impatient.journal().entries(JournalEntryKind.WIN).put("a", new Text("Slept"), NOON))
+                            impatient.journal().entries(ApplicationEntries.WIN).put("a", new Text("Slept"), NOON))
                     .isInstanceOf(StoreBusyException.class)
                     .hasMessageContaining("another Onsite is writing");
             other.execute("rollback");
@@ -215,11 +218,11 @@ class StoreTest {
 
     @Test
     void askingTwiceCountsOnce() {
-        store.journal().hints().record(TWO_SUM, Help.ASKED, 2, NOON);
-        store.journal().hints().record(TWO_SUM, Help.ASKED, 2, NOON.plusSeconds(1));
-        store.journal().hints().record(TWO_SUM, Help.HINT, 0, NOON);
+        new HintLog(store.journal()).record(TWO_SUM, Help.ASKED, 2, NOON);
+        new HintLog(store.journal()).record(TWO_SUM, Help.ASKED, 2, NOON.plusSeconds(1));
+        new HintLog(store.journal()).record(TWO_SUM, Help.HINT, 0, NOON);
 
-        HintLog.Revealed revealed = store.journal().hints().of(TWO_SUM);
+        HintLog.Revealed revealed = new HintLog(store.journal()).of(TWO_SUM);
         assertThat(revealed.asked()).containsExactly(2);
         assertThat(revealed.hints()).containsExactly(0);
         assertThat(revealed.editorial()).isFalse();

@@ -11,7 +11,6 @@ import onsite.app.RecordedCandidate.MovedClock;
 import onsite.app.Server;
 import onsite.app.TestContext;
 import onsite.app.exercises.coding.Judgements;
-import onsite.app.platform.store.JudgingLocks;
 import onsite.app.platform.store.PersonId;
 import onsite.app.platform.store.Store;
 import onsite.app.platform.store.SubmissionId;

@@ -14,7 +14,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import onsite.app.exercises.coding.Judgements;
-import onsite.app.platform.store.JudgingLocks;
+import onsite.app.platform.practice.JudgedSubmissionQueries;
 import onsite.app.platform.store.PersonId;
 import onsite.app.platform.store.Store;
 import onsite.app.platform.store.StoredSubmission;
@@ -111,14 +111,16 @@ class AnnouncedVerdictsTest {
 
             assertThat(stored(id).judgement()).isEqualTo(VERDICT);
             assertThat(stored(id).explained()).isFalse();
-            assertThat(store.journal().practice().unrated(0).exercises()).hasSize(1);
+            assertThat(new JudgedSubmissionQueries(store.journal()).unrated(0).exercises())
+                    .hasSize(1);
 
             explanation.complete(EXPLAINED);
             assertThat(heard.take()).isEqualTo(new Judged(EXPLAINED));
             assertThat(submissions.await(id)).contains(EXPLAINED);
             assertThat(stored(id).judgement()).isEqualTo(EXPLAINED);
             assertThat(stored(id).explained()).isTrue();
-            assertThat(store.journal().practice().unrated(0).exercises()).hasSize(1);
+            assertThat(new JudgedSubmissionQueries(store.journal()).unrated(0).exercises())
+                    .hasSize(1);
         }
     }
 
@@ -144,12 +146,14 @@ class AnnouncedVerdictsTest {
         try (SubmissionService submissions = accepting(claims())) {
             SubmissionId id = accepted(submissions);
 
-            assertThat(store.journal().practice().unrated(0).exercises()).isEmpty();
+            assertThat(new JudgedSubmissionQueries(store.journal()).unrated(0).exercises())
+                    .isEmpty();
 
             explanation.complete(EXPLAINED);
 
             assertThat(submissions.await(id)).contains(EXPLAINED);
-            assertThat(store.journal().practice().unrated(0).exercises()).hasSize(1);
+            assertThat(new JudgedSubmissionQueries(store.journal()).unrated(0).exercises())
+                    .hasSize(1);
         }
     }
 
@@ -194,7 +198,10 @@ class AnnouncedVerdictsTest {
 
                 assertThat(next.await(id)).contains(VERDICT);
                 assertThat(stored(id).explained()).isTrue();
-                assertThat(store.journal().practice().unrated(0).exercises()).hasSize(1);
+                assertThat(new JudgedSubmissionQueries(store.journal())
+                                .unrated(0)
+                                .exercises())
+                        .hasSize(1);
             }
             explanation.complete(EXPLAINED);
         }

@@ -35,13 +35,12 @@ import onsite.app.SmallDisk;
 import onsite.app.exercises.coding.Judgements;
 import onsite.app.platform.refusal.RefusalException;
 import onsite.app.platform.rounds.ImportedRoundValidator;
-import onsite.app.platform.store.ExportArchive;
-import onsite.app.platform.store.JudgingLocks;
-import onsite.app.platform.store.MockEventLog;
+import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.store.PersonId;
 import onsite.app.platform.store.SessionId;
 import onsite.app.platform.store.Store;
 import onsite.app.platform.store.SubmissionId;
+import onsite.app.platform.store.export.ExportArchive;
 import onsite.app.platform.submissions.SubmissionEvent.Compiling;
 import onsite.app.platform.submissions.SubmissionEvent.Judged;
 import onsite.app.platform.submissions.SubmissionEvent.Postponed;
@@ -333,9 +332,9 @@ class SubmissionServiceTest {
     void anImportedSubmissionIsJudgedOnlyWhenSomebodyAsks() throws Exception {
         SubmissionId id = left();
         var export = new ByteArrayOutputStream();
-        new ExportArchive(store, store.journal(), ImportedRoundValidator::complaint).write(export, NOON);
+        new ExportArchive(store, store.journal(), ImportedRoundValidator::check).write(export, NOON);
         try (Store other = Store.open(directory.resolve("other.db"))) {
-            new ExportArchive(other, other.journal(), ImportedRoundValidator::complaint)
+            new ExportArchive(other, other.journal(), ImportedRoundValidator::check)
                     .read(new ByteArrayInputStream(export.toByteArray()), "backup.json");
             store.close();
             store = other;
@@ -550,7 +549,7 @@ class SubmissionServiceTest {
         var body = JsonNodeFactory.instance
                 .objectNode()
                 .put("submission", ids.getFirst().text());
-        store.journal().sessions().append(SessionId.next(random), MockEventLog.Kind.SUBMITTED, body, at);
+        new MockEventLog(store.journal()).append(SessionId.next(random), MockEventLog.Kind.SUBMITTED, body, at);
 
         assertThat(ids).map(store.submissions()::isOfRound).containsExactly(true, false);
     }

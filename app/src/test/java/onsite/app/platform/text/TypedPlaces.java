@@ -20,8 +20,11 @@ import onsite.app.Ran;
 import onsite.app.RecordedCandidate.MovedClock;
 import onsite.app.RecordedPractice;
 import onsite.app.Server;
+import onsite.app.career.offers.OfferEntries;
 import onsite.app.platform.command.CommandContext;
-import onsite.app.platform.store.JournalEntryKind;
+import onsite.app.platform.registry.CustomExercise;
+import onsite.app.platform.schedule.ApplicationStore;
+import onsite.app.platform.schedule.StoredInterviewTarget;
 import onsite.app.platform.store.Store;
 import onsite.career.application.TrackedApplication;
 import org.jsoup.Jsoup;
@@ -70,7 +73,7 @@ final class TypedPlaces implements AutoCloseable {
         api.form("/offers", fields("company=Acme&base=100K"));
         offer = "/offers/"
                 + store.journal()
-                        .entries(JournalEntryKind.OFFER)
+                        .entries(OfferEntries.OFFER)
                         .current()
                         .getFirst()
                         .id();
@@ -154,7 +157,7 @@ final class TypedPlaces implements AutoCloseable {
                                 "minutes",
                                 "name=Race&difficulty=easy",
                                 () -> store.journal()
-                                        .entries(JournalEntryKind.OWN_EXERCISE)
+                                        .entries(CustomExercise.KIND)
                                         .current()
                                         .getLast()
                                         .body()
@@ -349,7 +352,7 @@ final class TypedPlaces implements AutoCloseable {
     }
 
     private String target() {
-        var target = store.journal().entries(JournalEntryKind.TARGET).only().orElseThrow();
+        var target = store.journal().entries(StoredInterviewTarget.KIND).only().orElseThrow();
         var interviews = application("Meta").now().dates().stream()
                 .map(each -> each.date())
                 .toList();
@@ -381,9 +384,10 @@ final class TypedPlaces implements AutoCloseable {
 
     /// The latest one of that company.
     private TrackedApplication application(String company) {
-        return store.journal().applications().all(ZoneId.systemDefault()).stream()
-                .filter(each -> each.company().equals(company))
-                .max(java.util.Comparator.comparing(TrackedApplication::id))
-                .orElseThrow();
+        return new ApplicationStore(store.journal())
+                .all(ZoneId.systemDefault()).stream()
+                        .filter(each -> each.company().equals(company))
+                        .max(java.util.Comparator.comparing(TrackedApplication::id))
+                        .orElseThrow();
     }
 }

@@ -29,10 +29,10 @@ import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 import onsite.app.Ran;
 import onsite.app.TestContent;
-import onsite.app.platform.store.CardAllowance;
-import onsite.app.platform.store.CardPicture;
-import onsite.app.platform.store.CustomCard;
-import onsite.app.platform.store.JournalEntryKind;
+import onsite.app.platform.cards.CardAllowance;
+import onsite.app.platform.cards.CardPicture;
+import onsite.app.platform.cards.CardStore;
+import onsite.app.platform.cards.CustomCard;
 import onsite.app.platform.store.Store;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -65,7 +65,7 @@ class AnkiImportTest {
 
     private List<String> cards() {
         try (Store store = Store.open(home.resolve("onsite.db"))) {
-            return store.journal().entries(JournalEntryKind.OWN_CARD).current().stream()
+            return store.journal().entries(CustomCard.KIND).current().stream()
                     .map(each -> each.body().question() + " → " + each.body().answer())
                     .toList();
         }
@@ -111,7 +111,7 @@ class AnkiImportTest {
         assertThat(cards()).containsExactly("What does an index cost? → Slower writes.");
 
         try (Store store = Store.open(home.resolve("onsite.db"))) {
-            var own = store.journal().entries(JournalEntryKind.OWN_CARD);
+            var own = store.journal().entries(CustomCard.KIND);
             own.remove(own.current().getFirst().id(), Instant.EPOCH);
         }
         run("import", file);
@@ -302,7 +302,7 @@ class AnkiImportTest {
                             "Extra space of heapsort? → ![Picture](" + name + ")");
             assertThat(run("cards").out()).contains("CS / Sorts");
             try (Store store = Store.open(home.resolve("onsite.db"))) {
-                assertThat(store.journal().cards().picture(name)).contains(CardPicture.of(picture));
+                assertThat(new CardStore(store.journal()).picture(name)).contains(CardPicture.of(picture));
             }
         }
     }
@@ -327,9 +327,9 @@ class AnkiImportTest {
             CardPicture large = CardPicture.of(new byte[CardPicture.BYTES_MAX]);
             for (int i = 0; i < 10; i++) {
                 String name = "onsite-%032d.png".formatted(i);
-                store.journal().entries(JournalEntryKind.CARD_PICTURE).put(name, large, Instant.EPOCH);
+                store.journal().entries(CardPicture.KIND).put(name, large, Instant.EPOCH);
                 store.journal()
-                        .entries(JournalEntryKind.OWN_CARD)
+                        .entries(CustomCard.KIND)
                         .put("c" + i, new CustomCard("What?", "![](" + name + ")"), Instant.EPOCH);
             }
         }
@@ -338,15 +338,15 @@ class AnkiImportTest {
 
         run("import", "--undo");
         try (Store store = Store.open(home.resolve("onsite.db"))) {
-            store.journal().cards().remove(CustomCard.WRITTEN_DECK, Instant.now());
+            new CardStore(store.journal()).remove(CustomCard.WRITTEN_DECK, Instant.now());
         }
         assertThat(run("import", packageWithAPicture("GIF89a".getBytes(UTF_8))).out())
                 .contains("erases 1 picture of cards that you removed")
                 .doesNotContain("limit of 50 MB");
         run("import", "--undo");
         try (Store store = Store.open(home.resolve("onsite.db"))) {
-            assertThat(store.journal().cards().unusedPictures()).hasSize(10);
-            assertThat(store.journal().cards().pictureBytes()).isLessThan(CardPicture.TOTAL_BYTES_MAX);
+            assertThat(new CardStore(store.journal()).unusedPictures()).hasSize(10);
+            assertThat(new CardStore(store.journal()).pictureBytes()).isLessThan(CardPicture.TOTAL_BYTES_MAX);
         }
     }
 
@@ -360,10 +360,11 @@ class AnkiImportTest {
             full.put(id, new CustomCard(id + "q".repeat(side - id.length()), "a".repeat(side)));
         }
         try (Store store = Store.open(home.resolve("onsite.db"))) {
-            store.journal().entries(JournalEntryKind.OWN_CARD).addMissing(full, Instant.EPOCH);
+            store.journal().entries(CustomCard.KIND).addMissing(full, Instant.EPOCH);
             var small = new CustomCard("Why?", "So.");
-            assertThat(store.journal().cards().fits("new", small)).isFalse();
-            assertThat(store.journal().cards().fits("0".repeat(20), small)).isTrue();
+            assertThat(new CardStore(store.journal()).fits("new", small)).isFalse();
+            assertThat(new CardStore(store.journal()).fits("0".repeat(20), small))
+                    .isTrue();
         }
         full.clear();
         assertThat(importing("Why?\tBecause.").out()).contains("Added 0 cards.", CardAllowance.LIMIT);
@@ -389,8 +390,8 @@ class AnkiImportTest {
         var old = new CustomCard("Cost?", "Safe\n\n1. a\n1. \\\\(n^2\\\\)");
         String id = ImportedCard.idOf(old.question() + "\n\n" + old.answer());
         try (Store store = Store.open(home.resolve("onsite.db"))) {
-            store.journal().entries(JournalEntryKind.OWN_CARD).put(id, old, Instant.EPOCH);
-            store.journal().entries(JournalEntryKind.OWN_CARD).put(id, new CustomCard("Cost?", "High"), Instant.EPOCH);
+            store.journal().entries(CustomCard.KIND).put(id, old, Instant.EPOCH);
+            store.journal().entries(CustomCard.KIND).put(id, new CustomCard("Cost?", "High"), Instant.EPOCH);
         }
         importing("#html:true\nCost?\t<h3>Safe</h3><ol><li>a<li>\\(n^2\\)</ol>");
         assertThat(cards()).containsExactly("Cost? → High");
@@ -404,7 +405,7 @@ class AnkiImportTest {
             many.put(ImportedCard.idOf("card " + i), new CustomCard("Question " + i, "\"A\"\n\n" + "a".repeat(1000)));
         }
         try (Store store = Store.open(home.resolve("onsite.db"))) {
-            store.journal().entries(JournalEntryKind.OWN_CARD).addMissing(many, Instant.EPOCH);
+            store.journal().entries(CustomCard.KIND).addMissing(many, Instant.EPOCH);
         }
         List<String> expected = cards();
         for (String format : List.of("apkg", "csv")) {

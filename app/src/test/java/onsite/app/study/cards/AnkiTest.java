@@ -21,8 +21,8 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.zip.ZipFile;
 import onsite.app.TestContent;
-import onsite.app.platform.store.PracticeEntry;
-import onsite.app.platform.store.PracticeEntryLog;
+import onsite.app.platform.attempts.PracticeEntry;
+import onsite.app.platform.attempts.PracticeEntryLog;
 import onsite.app.platform.store.Store;
 import onsite.catalog.Decks;
 import onsite.coach.memory.Rating;
@@ -213,7 +213,7 @@ class AnkiTest {
             var scheduler = new ReviewScheduler(SchedulerSettings.DEFAULT);
             AnkiHistoryExport history;
             try (Store store = Store.open(folder.resolve("onsite.db"))) {
-                PracticeEntryLog log = store.journal().done();
+                PracticeEntryLog log = new PracticeEntryLog(store.journal());
                 log.add(PracticeEntry.rated(card, Rating.EASY, Duration.ofSeconds(4), NOW.minus(Duration.ofDays(2))));
                 log.add(PracticeEntry.rated(card, Rating.AGAIN, Duration.ZERO, NOW));
                 log.takeBack(log.lastCard().orElseThrow(), NOW);

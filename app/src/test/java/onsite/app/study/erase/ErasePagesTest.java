@@ -16,16 +16,16 @@ import onsite.app.Ran;
 import onsite.app.Server;
 import onsite.app.TestContent;
 import onsite.app.TestContext;
+import onsite.app.platform.attempts.HintLog;
+import onsite.app.platform.attempts.TutorExchange;
 import onsite.app.platform.cards.CardMarkup;
-import onsite.app.platform.store.CardPicture;
-import onsite.app.platform.store.CustomCard;
-import onsite.app.platform.store.Erasable;
-import onsite.app.platform.store.ExerciseNote;
-import onsite.app.platform.store.ImportReceipt;
+import onsite.app.platform.cards.CardPicture;
+import onsite.app.platform.cards.CustomCard;
+import onsite.app.platform.problemlists.PersonalList;
+import onsite.app.platform.registry.ExerciseNote;
 import onsite.app.platform.store.Journal;
-import onsite.app.platform.store.JournalEntryKind;
-import onsite.app.platform.store.PersonalList;
-import onsite.app.platform.store.TutorExchange;
+import onsite.app.platform.store.erasure.Erasable;
+import onsite.app.platform.store.export.ImportReceipt;
 import onsite.app.platform.web.TrashLink;
 import onsite.exercise.ExerciseId;
 import org.jsoup.Jsoup;
@@ -93,7 +93,7 @@ class ErasePagesTest {
 
     @Test
     void aClearedNoteStaysErasedAfterARestore() throws Exception {
-        var notes = journal.entries(JournalEntryKind.NOTE);
+        var notes = journal.entries(ExerciseNote.KIND);
         notes.put(TWO_SUM.text(), new ExerciseNote("private note"), EARLIER);
         assertThat(run("backup").exit()).isZero();
         notes.remove(TWO_SUM.text(), EARLIER);
@@ -109,7 +109,7 @@ class ErasePagesTest {
 
     @Test
     void aDeletedListCanNoLongerBeRestored() throws Exception {
-        var lists = journal.entries(JournalEntryKind.OWN_LIST);
+        var lists = journal.entries(PersonalList.KIND);
         lists.put("mine", new PersonalList("Private list", "1", List.of("two-sum"), List.of()), EARLIER);
         lists.remove("mine", EARLIER);
 
@@ -120,7 +120,8 @@ class ErasePagesTest {
 
     @Test
     void theTutorsPanelLinksToTheTrash() throws Exception {
-        journal.hints().record(TWO_SUM, new TutorExchange("private question", "", "", "", List.of(), false), EARLIER);
+        new HintLog(journal)
+                .record(TWO_SUM, new TutorExchange("private question", "", "", "", List.of(), false), EARLIER);
         String address = TrashLink.erase(Erasable.Type.CONVERSATION, TWO_SUM.text());
         assertThat(html("/tutor/two-sum")).contains("private question");
         String delete =
@@ -138,9 +139,8 @@ class ErasePagesTest {
         byte[] svg = "<svg>private picture</svg>".getBytes(UTF_8);
         String name = CardPicture.nameOf(svg).orElseThrow();
         ImportReceipt receipt = journal.imports().begin("1 card", EARLIER);
-        var _ = journal.entries(JournalEntryKind.CARD_PICTURE)
-                .addMissing(Map.of(name, CardPicture.of(svg)), receipt.at());
-        var _ = journal.entries(JournalEntryKind.OWN_CARD)
+        var _ = journal.entries(CardPicture.KIND).addMissing(Map.of(name, CardPicture.of(svg)), receipt.at());
+        var _ = journal.entries(CustomCard.KIND)
                 .addMissing(Map.of("a", new CustomCard("Why?", "![](" + name + ")")), receipt.at());
         String address = TrashLink.erase(Erasable.Type.IMPORT, receipt.id());
         assertThat(api.form(address, Map.of()).statusCode()).isEqualTo(404);

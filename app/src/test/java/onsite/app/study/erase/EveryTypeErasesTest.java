@@ -20,12 +20,15 @@ import onsite.app.Ran;
 import onsite.app.Server;
 import onsite.app.TestContent;
 import onsite.app.TestContext;
+import onsite.app.career.applications.ApplicationEntries;
+import onsite.app.career.offers.OfferEntries;
+import onsite.app.platform.attempts.HintLog;
+import onsite.app.platform.attempts.TutorExchange;
+import onsite.app.platform.registry.ExerciseNote;
 import onsite.app.platform.store.DraftKey;
-import onsite.app.platform.store.Erasable;
-import onsite.app.platform.store.ExerciseNote;
 import onsite.app.platform.store.Journal;
 import onsite.app.platform.store.JournalEntryKind;
-import onsite.app.platform.store.TutorExchange;
+import onsite.app.platform.store.erasure.Erasable;
 import onsite.app.platform.web.TrashLink;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
@@ -85,7 +88,7 @@ class EveryTypeErasesTest {
             }
             case CONVERSATION -> {
                 var exchange = new TutorExchange(word, "", "", "", List.of(), false);
-                journal.hints().record(ExerciseId.of("two-sum"), exchange, Instant.now());
+                new HintLog(journal).record(ExerciseId.of("two-sum"), exchange, Instant.now());
                 yield word;
             }
             case NOTE -> {
@@ -129,11 +132,11 @@ class EveryTypeErasesTest {
             case NEGOTIATION -> saved("/negotiation", Map.of("company", word, "base", "180K"), word);
             case PREFERENCES -> {
                 var wishes = new JournalEntryKind.Fields(Map.of("goal", "987654K"));
-                journal.entries(JournalEntryKind.WISHES).put(wishes, Instant.now());
+                journal.entries(OfferEntries.WISHES).put(wishes, Instant.now());
                 yield "987654K";
             }
             case SIGNATURE -> {
-                journal.entries(JournalEntryKind.SIGNATURE).put(new JournalEntryKind.Text(word), Instant.now());
+                journal.entries(ApplicationEntries.SIGNATURE).put(new JournalEntryKind.Text(word), Instant.now());
                 yield word;
             }
             case PLAN -> saved("/plan", Map.of("date", inAMonth, "hours", "7.1"), "minutesADay\":426");
@@ -154,7 +157,7 @@ class EveryTypeErasesTest {
     @ParameterizedTest
     @EnumSource
     void itsBytesAreNowhereAfterward(Erasable.Type type) throws Exception {
-        journal.entries(JournalEntryKind.NOTE).put("problem:two-sum", new ExerciseNote(KEPT), Instant.now());
+        journal.entries(ExerciseNote.KIND).put("problem:two-sum", new ExerciseNote(KEPT), Instant.now());
         String text = write(type, "Quokka" + type.name());
         visit("/today", text);
         Path backup = dailyBackup();

@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import onsite.app.TestContent;
 import onsite.app.platform.importpreview.ImportAnswers;
-import onsite.app.platform.store.CustomExercise;
+import onsite.app.platform.registry.CustomExercise;
 import onsite.catalog.snapshot.LoadedContent;
 import onsite.exercise.Difficulty;
 import org.jspecify.annotations.Nullable;

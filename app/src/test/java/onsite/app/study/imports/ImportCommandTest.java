@@ -9,8 +9,8 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.TreeSet;
 import onsite.app.Ran;
-import onsite.app.platform.store.JournalEntryKind;
 import onsite.app.platform.store.Store;
+import onsite.app.platform.stories.StoryEntries;
 import onsite.career.story.Story;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,7 +54,7 @@ class ImportCommandTest {
         Path old = Files.createDirectory(directory.resolve("old"));
         try (Store store = Store.open(old.resolve("onsite.db"))) {
             store.journal()
-                    .entries(JournalEntryKind.STORY)
+                    .entries(StoryEntries.KIND)
                     .put("prices", new Story("Prices", Map.of(), "", new TreeSet<>()), Instant.EPOCH);
         }
         String file = directory.resolve("stories.json").toString();

@@ -21,15 +21,16 @@ import java.util.Set;
 import java.util.TreeMap;
 import onsite.app.Ran;
 import onsite.app.TestContent;
+import onsite.app.platform.attempts.PracticeEntry;
+import onsite.app.platform.attempts.PracticeEntryLog;
+import onsite.app.platform.cards.CustomCard;
 import onsite.app.platform.importpreview.ImportDialog;
 import onsite.app.platform.importpreview.ImportPreview;
 import onsite.app.platform.practice.PracticeSnapshot;
-import onsite.app.platform.store.ExportArchive;
-import onsite.app.platform.store.ImportLog;
-import onsite.app.platform.store.ImportReceipt;
-import onsite.app.platform.store.JournalEntryKind;
-import onsite.app.platform.store.PracticeEntry;
 import onsite.app.platform.store.Store;
+import onsite.app.platform.store.export.ExportArchive;
+import onsite.app.platform.store.export.ImportLog;
+import onsite.app.platform.store.export.ImportReceipt;
 import onsite.app.study.historyimport.HistoryReader;
 import onsite.app.study.historyimport.SolutionFolder;
 import onsite.coach.memory.Rating;
@@ -109,12 +110,11 @@ class ImportFlowTest {
         run("import", cards);
         try (Store store = Store.open(home.resolve("onsite.db"))) {
             var first = new Slug(store.journal()
-                    .entries(JournalEntryKind.OWN_CARD)
+                    .entries(CustomCard.KIND)
                     .current()
                     .getFirst()
                     .id());
-            store.journal()
-                    .done()
+            new PracticeEntryLog(store.journal())
                     .add(PracticeEntry.rated(ExerciseId.card(first), Rating.GOOD, Duration.ZERO, Instant.now()));
         }
         String jobs = file("jobs.csv", "Company,Role,Status\nAcme,SRE,Rejected");
@@ -145,7 +145,7 @@ class ImportFlowTest {
 
         try (Store store = Store.open(home.resolve("onsite.db"));
                 var in = Files.newInputStream(export)) {
-            ImportPreview preview = new ExportArchive(store, store.journal(), _ -> Optional.empty())
+            ImportPreview preview = new ExportArchive(store, store.journal(), (_, _, _) -> Optional.empty())
                     .open(in, "", Optional.empty(), loaded -> new ExportImport(loaded, "", _ -> false).preview());
             assertThat(preview.summary())
                     .containsExactly(

@@ -4,9 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
-import onsite.app.platform.store.ImportConflict;
-import onsite.app.platform.store.ImportResult;
 import onsite.app.platform.store.JournalEntryKind;
+import onsite.app.platform.store.JournalSchema;
+import onsite.app.platform.store.export.ImportConflict;
+import onsite.app.platform.store.export.ImportResult;
 import org.junit.jupiter.api.Test;
 
 class ImportReportTest {
@@ -16,7 +17,7 @@ class ImportReportTest {
 
     @Test
     void everyKindOfEntryHasAName() {
-        for (JournalEntryKind<?> kind : JournalEntryKind.all()) {
+        for (JournalEntryKind<?> kind : JournalSchema.INSTALLED.kinds()) {
             assertThat(RecordNames.find(kind.word()))
                     .as("the name of '%s' in RecordNames", kind.word())
                     .isPresent();

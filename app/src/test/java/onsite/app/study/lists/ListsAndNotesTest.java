@@ -18,6 +18,8 @@ import onsite.app.TestContent;
 import onsite.app.TestContext;
 import onsite.app.platform.context.Feature;
 import onsite.app.platform.context.Notebook;
+import onsite.app.platform.problemlists.PersonalList;
+import onsite.app.platform.registry.ExerciseNote;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.registry.ExercisesOfType;
 import onsite.app.platform.store.JournalEntryKind;
@@ -221,8 +223,7 @@ class ListsAndNotesTest {
         assertThat(onsite(home, "export", file).exit()).isZero();
         assertThat(onsite(other, "import", file, "--yes").exit()).isZero();
         try (Store store = Store.open(other.resolve("onsite.db"))) {
-            for (JournalEntryKind<?> kind :
-                    List.of(JournalEntryKind.OWN_LIST, JournalEntryKind.NOTE, JournalEntryKind.STAR)) {
+            for (JournalEntryKind<?> kind : List.of(PersonalList.KIND, ExerciseNote.KIND, ExerciseNote.STAR)) {
                 assertThat(store.journal().entries(kind).current())
                         .isNotEmpty()
                         .isEqualTo(server.store().journal().entries(kind).current());

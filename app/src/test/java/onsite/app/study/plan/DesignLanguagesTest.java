@@ -17,9 +17,10 @@ import onsite.app.TestContent;
 import onsite.app.platform.context.Feature;
 import onsite.app.platform.practice.PracticeHistory;
 import onsite.app.platform.registry.ExerciseRegistry;
+import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.MockRoundHistory;
+import onsite.app.platform.schedule.StoredInterviewTarget;
 import onsite.app.platform.store.Store;
-import onsite.app.platform.store.StoredInterviewTarget;
 import onsite.catalog.interview.InterviewContent;
 import onsite.catalog.snapshot.LoadedContent;
 import onsite.coach.memory.ReviewScheduler;
@@ -44,7 +45,7 @@ class DesignLanguagesTest {
                     store.journal(),
                     new PracticeHistory(
                             store.journal(),
-                            new MockRoundHistory(store.journal().sessions()),
+                            new MockRoundHistory(new MockEventLog(store.journal())),
                             Feature.exercises(FeatureRegistry.ALL, content, store.journal()),
                             content.interview(),
                             new ReviewScheduler(SchedulerSettings.DEFAULT),

@@ -18,9 +18,11 @@ import onsite.app.Patterns;
 import onsite.app.RecordedCandidate.MovedClock;
 import onsite.app.Server;
 import onsite.app.TestContext;
+import onsite.app.platform.attempts.PracticeEntry;
+import onsite.app.platform.attempts.PracticeEntryLog;
 import onsite.app.platform.command.CommandContext;
+import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.MockRoundHistory;
-import onsite.app.platform.store.PracticeEntry;
 import onsite.app.platform.store.Store;
 import onsite.coach.memory.Rating;
 import onsite.exercise.ExerciseId;
@@ -255,7 +257,7 @@ class NextStepTest {
         }
         api.form(room + "/end", Map.of());
         try (Store store = Store.open(context.home().database())) {
-            return new MockRoundHistory(store.journal().sessions())
+            return new MockRoundHistory(new MockEventLog(store.journal()))
                     .all()
                     .getLast()
                     .plan()
@@ -325,8 +327,7 @@ class NextStepTest {
     private void finish(String exercise) {
         try (Store store = Store.open(context.home().database())) {
             Duration spent = Duration.ofMinutes(9);
-            store.journal()
-                    .done()
+            new PracticeEntryLog(store.journal())
                     .add(PracticeEntry.rated(ExerciseId.of(exercise), Rating.GOOD, spent, clock.instant()));
         }
     }

@@ -28,12 +28,13 @@ import onsite.app.platform.practice.PracticeHistory;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.registry.ExerciseStage;
 import onsite.app.platform.rounds.FirstSight;
+import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.MockRoundHistory;
 import onsite.app.platform.rounds.RoundResults;
 import onsite.app.platform.rounds.RoundScorer;
+import onsite.app.platform.schedule.StoredInterviewTarget;
 import onsite.app.platform.store.Journal;
 import onsite.app.platform.store.Store;
-import onsite.app.platform.store.StoredInterviewTarget;
 import onsite.catalog.interview.InterviewContent;
 import onsite.catalog.snapshot.LoadedContent;
 import onsite.coach.memory.ReviewScheduler;
@@ -203,7 +204,7 @@ record PlanCase(Company company, Level level, int days, Plan plan) {
         LessonCatalog.of(content).lessons().forEach(lesson -> EXERCISES.put(lesson.id(), lesson.info()));
         var practice = new PracticeHistory(
                 journal,
-                new MockRoundHistory(journal.sessions()),
+                new MockRoundHistory(new MockEventLog(journal)),
                 exercises,
                 content.interview(),
                 new ReviewScheduler(SchedulerSettings.DEFAULT),

@@ -23,9 +23,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import onsite.app.Ran;
 import onsite.app.TestContent;
-import onsite.app.platform.store.JournalEntryKind;
+import onsite.app.platform.schedule.StoredInterviewTarget;
 import onsite.app.platform.store.Store;
-import onsite.app.platform.store.StoredInterviewTarget;
 import onsite.app.platform.terminal.Terminal;
 import onsite.exercise.Language;
 import onsite.exercise.Slug;
@@ -198,7 +197,7 @@ class PlanCommandTest {
     private void keep(LocalDate date, int minutes) {
         try (Store store = Store.open(directory.resolve("onsite.db"))) {
             store.journal()
-                    .entries(JournalEntryKind.TARGET)
+                    .entries(StoredInterviewTarget.KIND)
                     .put(
                             new StoredInterviewTarget(
                                     Optional.of(new Slug("google")),

@@ -8,10 +8,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import onsite.app.TestContent;
-import onsite.app.platform.store.CustomCard;
+import onsite.app.platform.attempts.PracticeEntry;
+import onsite.app.platform.attempts.PracticeEntryLog;
+import onsite.app.platform.cards.CustomCard;
 import onsite.app.platform.store.Journal;
-import onsite.app.platform.store.JournalEntryKind;
-import onsite.app.platform.store.PracticeEntry;
 import onsite.app.platform.store.Store;
 import onsite.coach.memory.Rating;
 import onsite.coach.plan.Plan;
@@ -42,10 +42,11 @@ class PlanOutlineTest {
     private static void addCards(Journal journal) {
         for (int i = 0; i < 60; i++) {
             String id = "mine-" + i;
-            journal.entries(JournalEntryKind.OWN_CARD).put(id, new CustomCard("Why " + i + "?", "Because."), LAST_WEEK);
+            journal.entries(CustomCard.KIND).put(id, new CustomCard("Why " + i + "?", "Because."), LAST_WEEK);
             if (i % 2 == 0) {
                 ExerciseId card = ExerciseId.card(new Slug(id));
-                journal.done().add(PracticeEntry.rated(card, Rating.GOOD, Duration.ofSeconds(9), LAST_WEEK));
+                new PracticeEntryLog(journal)
+                        .add(PracticeEntry.rated(card, Rating.GOOD, Duration.ofSeconds(9), LAST_WEEK));
             }
         }
     }

@@ -15,8 +15,9 @@ import onsite.app.ApiClient;
 import onsite.app.RecordedCandidate.MovedClock;
 import onsite.app.Server;
 import onsite.app.TestContext;
+import onsite.app.platform.attempts.PracticeEntry;
+import onsite.app.platform.attempts.PracticeEntryLog;
 import onsite.app.platform.command.CommandContext;
-import onsite.app.platform.store.PracticeEntry;
 import onsite.app.platform.store.Store;
 import onsite.app.platform.store.SubmissionId;
 import onsite.coach.memory.Rating;
@@ -106,8 +107,7 @@ class PlanPageTest {
                 assertThat(api.get("/today").body()).contains("Two Sum");
                 String submission = SubmissionId.next(clock.instant(), new Random(slug.hashCode()))
                         .text();
-                store.journal()
-                        .done()
+                new PracticeEntryLog(store.journal())
                         .add(List.of(new PracticeEntry(
                                 submission,
                                 ExerciseId.of(slug),

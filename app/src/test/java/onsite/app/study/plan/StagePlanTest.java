@@ -10,11 +10,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import onsite.app.TestContent;
+import onsite.app.platform.attempts.PracticeEntry;
+import onsite.app.platform.attempts.PracticeEntryLog;
 import onsite.app.platform.practice.Recommendation;
-import onsite.app.platform.store.DailyTodoList;
-import onsite.app.platform.store.PracticeEntry;
+import onsite.app.platform.schedule.StoredInterviewTarget;
 import onsite.app.platform.store.Store;
-import onsite.app.platform.store.StoredInterviewTarget;
 import onsite.coach.memory.Rating;
 import onsite.coach.plan.InterviewTarget;
 import onsite.coach.plan.Lessons;
@@ -298,8 +298,7 @@ class StagePlanTest {
                 .findFirst()
                 .orElseThrow()
                 .id();
-        store.journal()
-                .done()
+        new PracticeEntryLog(store.journal())
                 .add(PracticeEntry.rated(id, Rating.GOOD, Duration.ofMinutes(20), PlanCase.CLOCK.instant()));
         return id;
     }

@@ -3,7 +3,7 @@ package onsite.app.study.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import onsite.app.platform.store.DailyTodoList.Step;
+import onsite.app.study.plan.DailyTodoList.Step;
 import onsite.exercise.interview.RoundType;
 import org.junit.jupiter.api.Test;
 

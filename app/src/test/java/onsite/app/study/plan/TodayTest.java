@@ -13,10 +13,12 @@ import onsite.app.ApiClient;
 import onsite.app.RecordedCandidate.MovedClock;
 import onsite.app.RecordedPractice;
 import onsite.app.Server;
+import onsite.app.platform.attempts.PracticeEntry;
+import onsite.app.platform.attempts.PracticeEntryLog;
 import onsite.app.platform.command.CommandContext;
+import onsite.app.platform.lessons.LessonEntries;
 import onsite.app.platform.practice.LessonProgress;
 import onsite.app.platform.store.JournalEntryKind;
-import onsite.app.platform.store.PracticeEntry;
 import onsite.app.platform.store.Store;
 import onsite.coach.memory.Rating;
 import onsite.exercise.ExerciseId;
@@ -77,8 +79,7 @@ class TodayTest {
 
     private void solve(String address) {
         try (Store store = Store.open(context.home().database())) {
-            store.journal()
-                    .done()
+            new PracticeEntryLog(store.journal())
                     .add(List.of(new PracticeEntry(
                             "test " + clock.instant(),
                             ExerciseId.of(address),
@@ -165,7 +166,7 @@ class TodayTest {
         solve("problem:product-except-self");
         try (Store store = Store.open(context.home().database())) { // it would come before the round
             store.journal()
-                    .entries(JournalEntryKind.LESSON)
+                    .entries(LessonEntries.KIND)
                     .put("lesson:coding-round", new JournalEntryKind.Text(LessonProgress.COUNTED), clock.instant());
         }
         while (!list().getFirst().startsWith("Mock round")) {
@@ -208,8 +209,7 @@ class TodayTest {
 
     private void reviewAllCards() throws Exception {
         try (Store store = Store.open(context.home().database())) {
-            store.journal()
-                    .done()
+            new PracticeEntryLog(store.journal())
                     .add(context.loadContent().decks().cards().stream()
                             .map(card -> new PracticeEntry(
                                     clock.instant() + " " + card.id(),
@@ -225,7 +225,7 @@ class TodayTest {
     private int storedLists() {
         try (Store store = Store.open(context.home().database())) {
             return store.journal()
-                    .entries(JournalEntryKind.DAY)
+                    .entries(DailyTodoList.KIND)
                     .all(LocalDate.ofInstant(clock.instant(), ZoneId.systemDefault())
                             .toString())
                     .size();

@@ -16,10 +16,11 @@ import onsite.app.FeatureRegistry;
 import onsite.app.Server;
 import onsite.app.TestContent;
 import onsite.app.TestContext;
+import onsite.app.platform.attempts.PracticeEntry;
+import onsite.app.platform.attempts.PracticeEntryLog;
 import onsite.app.platform.context.Feature;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.store.Journal;
-import onsite.app.platform.store.PracticeEntry;
 import onsite.coach.memory.Rating;
 import onsite.codebase.squash.BugSquash;
 import onsite.exercise.Difficulty;
@@ -67,7 +68,7 @@ class RoundsAheadTest {
                 .all(kind)
                 .filter(each -> each.difficulty() == difficulty)
                 .limit(count)
-                .forEach(each -> journal.done()
+                .forEach(each -> new PracticeEntryLog(journal)
                         .add(PracticeEntry.rated(each.id(), Rating.GOOD, Duration.ofMinutes(30), Instant.now())));
     }
 

@@ -19,6 +19,7 @@ import onsite.app.Server;
 import onsite.app.TestContext;
 import onsite.app.platform.command.CommandContext;
 import onsite.app.platform.rounds.MockEventCodec;
+import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.RoundPlan;
 import onsite.app.platform.store.SessionId;
 import org.jsoup.Jsoup;
@@ -133,7 +134,7 @@ final class ScriptedCandidate implements AutoCloseable {
     /// @return the round's address
     String begin(RoundPlan plan) {
         SessionId id = SessionId.next(new SecureRandom());
-        MockEventCodec.append(server.store().journal().sessions(), id, plan.withCurrentRules(), clock.instant());
+        MockEventCodec.append(new MockEventLog(server.store().journal()), id, plan.withCurrentRules(), clock.instant());
         return "/interview/session/" + id;
     }
 }

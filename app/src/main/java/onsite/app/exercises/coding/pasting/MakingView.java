@@ -2,10 +2,10 @@ package onsite.app.exercises.coding.pasting;
 
 import java.util.Optional;
 import onsite.app.platform.modelclient.LlmEndpoint;
+import onsite.app.platform.pasted.PastedProblem;
+import onsite.app.platform.pasted.PastedProblem.Step;
+import onsite.app.platform.pasted.PastedProblem.Work;
 import onsite.app.platform.pasted.PastedProblems;
-import onsite.app.platform.store.PastedProblem;
-import onsite.app.platform.store.PastedProblem.Step;
-import onsite.app.platform.store.PastedProblem.Work;
 import onsite.app.platform.submissions.ProblemStatement;
 import onsite.app.platform.web.Form;
 import onsite.exercise.Problem;

@@ -25,12 +25,13 @@ import onsite.app.RecordedCandidate.MovedClock;
 import onsite.app.Server;
 import onsite.app.TestContent;
 import onsite.app.TestContext;
+import onsite.app.platform.attempts.PracticeEntry;
+import onsite.app.platform.attempts.PracticeEntryLog;
 import onsite.app.platform.modelclient.ChatServer;
 import onsite.app.platform.modelclient.LanguageModelSettings;
 import onsite.app.platform.modelclient.LlmEndpoint;
 import onsite.app.platform.pasted.PastedProblems;
-import onsite.app.platform.store.Erasable;
-import onsite.app.platform.store.PracticeEntry;
+import onsite.app.platform.store.erasure.Erasable;
 import onsite.coach.memory.Rating;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
@@ -192,7 +193,7 @@ class PastedProblemsTest {
     private static List<Rating> ratings(String address) throws Exception {
         user.page("/today");
         Map<String, Optional<PracticeEntry>> latest = new LinkedHashMap<>();
-        server.store().journal().done().after(0, added -> latest.put(added.cause(), added.done()));
+        new PracticeEntryLog(server.store().journal()).after(0, added -> latest.put(added.cause(), added.done()));
         return latest.values().stream()
                 .flatMap(Optional::stream)
                 .filter(entry -> entry.exercise().slug().text().equals(Paster.slug(address)))

@@ -1,0 +1,13 @@
+package onsite.app.exercises.incident;
+
+import onsite.app.platform.store.JournalEntryKind;
+import onsite.app.platform.store.JournalEntryKind.Trait;
+/// The kind of journal entry that holds a drill.
+
+public final class ShiftEntries {
+    /// A drill or a capacity exercise.
+    public static final JournalEntryKind<JournalEntryKind.Fields> KIND =
+            JournalEntryKind.of("shift", JournalEntryKind.Fields.class, Trait.COUNTED_BY_ID);
+
+    private ShiftEntries() {}
+}

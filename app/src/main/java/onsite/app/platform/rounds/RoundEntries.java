@@ -1,0 +1,41 @@
+package onsite.app.platform.rounds;
+
+import onsite.app.platform.store.Journal;
+import onsite.app.platform.store.JournalEntryKind;
+import onsite.app.platform.store.JournalEntryKind.Trait;
+/// The kinds of journal entries about rounds whose records the engine owns.
+import onsite.app.platform.store.LinkedKind;
+import onsite.coach.session.SessionScore;
+import onsite.interviewer.SavedLines;
+import onsite.rubrics.advice.GivenAdvice;
+
+public final class RoundEntries {
+    /// What a debrief found, keyed by the id of its round. It's added when the advice first opens.
+    public static final JournalEntryKind<GivenAdvice> ADVICE = JournalEntryKind.of("advice", GivenAdvice.class);
+
+    public static final JournalEntryKind<SessionScore> SESSION_SCORE =
+            JournalEntryKind.of("session-score", SessionScore.class, Trait.COMPUTED);
+
+    /// The interviewer's lines other than replies, keyed by conversation. Append-only, like the results.
+    public static final JournalEntryKind<SavedLines> LINES =
+            JournalEntryKind.of("lines", SavedLines.class, Trait.COMPUTED);
+
+    private RoundEntries() {}
+
+    /// Whether any timed session lacks a stored score. It may also be unfinished.
+    public static boolean hasUnscoredSessions(Journal journal) {
+        String query = "select count(*) from entries where person = ? and kind in (?, ?, ?, ?)"
+                + " and id not in (select id from entries where person = ? and kind = ?)";
+        long events = journal.store()
+                .number(
+                        query,
+                        journal.person().n(),
+                        LinkedKind.DESIGN_INTERVIEW.word(),
+                        LinkedKind.CODE_REVIEW.word(),
+                        LinkedKind.ASSISTED.word(),
+                        LinkedKind.SHIFT.word(),
+                        journal.person().n(),
+                        SESSION_SCORE.word());
+        return events > 0;
+    }
+}

@@ -1,0 +1,54 @@
+package onsite.app.study.plan;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import onsite.app.platform.store.Journal;
+import onsite.app.platform.store.JournalEntryKind;
+import onsite.app.platform.store.JournalEntryKind.Trait;
+import onsite.exercise.ExerciseId;
+
+/// A to-do list for one day.
+///
+/// @param targetAt when the candidate set the target that the list is based on; without one, the day of the interview
+///     that it's based on, or else the epoch
+public record DailyTodoList(List<Step> steps, Instant targetAt) {
+    /// The to-do list of a day, by its date.
+    public static final JournalEntryKind<DailyTodoList> KIND =
+            JournalEntryKind.of("day", DailyTodoList.class, Trait.COUNTED_BY_ID, Trait.COMPUTED);
+
+    public DailyTodoList {
+        steps = List.copyOf(steps);
+    }
+
+    /// Has a day's list made again, as a new target does. Its finished steps stay.
+    public static void expire(Journal journal, LocalDate day, Instant now) {
+        var lists = journal.entries(KIND);
+        lists.find(day.toString())
+                .ifPresent(
+                        old -> lists.put(old.id(), new DailyTodoList(old.body().steps(), now), now));
+    }
+
+    /// @param kind such as `review`
+    /// @param address of the page where it is done; may be empty
+    /// @param exercises that it is about, as text; may be empty
+    /// @param done whether the candidate checked it off
+    public record Step(String kind, String title, String address, List<String> exercises, int minutes, boolean done) {
+
+        public Step {
+            if (kind.isBlank() || title.isBlank() || !address.matches("(/[^/\\\\].*)?")) {
+                throw new IllegalArgumentException("a step needs a title and a page of Onsite");
+            }
+            exercises = List.copyOf(exercises);
+            exercises.forEach(ExerciseId::of);
+        }
+
+        public List<ExerciseId> ids() {
+            return exercises.stream().map(ExerciseId::of).toList();
+        }
+
+        public Step finished() {
+            return new Step(kind, title, address, exercises, minutes, true);
+        }
+    }
+}
