@@ -1,5 +1,6 @@
 package onsite.app.platform.modelclient;
 
+import dev.failsafe.FailsafeException;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
@@ -79,7 +80,7 @@ public final class LanguageModelClient {
     public ServerReading.Model<Unavailable> inBackground(ReplyFormat format) {
         ModelLimits patient = limits.withPatience(limits.patience().multipliedBy(READING_PATIENCE_FACTOR));
         return conversation ->
-                reply(new ChatRequest(server, patient, inTurns(conversation), format), RetryPolicy.BACKGROUND);
+                reply(new ChatRequest(server, patient, inTurns(conversation), format), Retries.BACKGROUND);
     }
 
     private static List<Message> inTurns(List<String> conversation) {
@@ -92,7 +93,7 @@ public final class LanguageModelClient {
     ///
     /// @return the whole reply, without the model's thoughts
     public String reply(List<Message> messages, ReplyFormat format) throws Unavailable {
-        return reply(new ChatRequest(server, limits, messages, format), RetryPolicy.INTERACTIVE);
+        return reply(new ChatRequest(server, limits, messages, format), Retries.INTERACTIVE);
     }
 
     /// Sends a turn's request, and accepts any reply. It waits longer, because a local server first loads the
@@ -102,10 +103,10 @@ public final class LanguageModelClient {
                 .withPatience(limits.patience().multipliedBy(2));
         complete(
                 new ChatRequest(server, brief, List.of(new Message("user", turn)), ReplyFormat.TURN),
-                RetryPolicy.INTERACTIVE);
+                Retries.INTERACTIVE);
     }
 
-    private String reply(ChatRequest request, RetryPolicy policy) throws Unavailable {
+    private String reply(ChatRequest request, Retries policy) throws Unavailable {
         meter.admit();
         try {
             ChatCompletion completion = complete(request, policy);
@@ -135,7 +136,7 @@ public final class LanguageModelClient {
     }
 
     /// Leaves out what the server refuses, and remembers what worked.
-    private ChatCompletion complete(ChatRequest request, RetryPolicy policy) throws Unavailable {
+    private ChatCompletion complete(ChatRequest request, Retries policy) throws Unavailable {
         if (lookup.isPresent()) {
             lookup.get().confirm(server, dialect.get().server() == Dialect.Server.OLLAMA);
         }
@@ -164,20 +165,13 @@ public final class LanguageModelClient {
         }
     }
 
-    private ProviderResponse postWithRetries(ChatRequest request, Dialect tried, RetryPolicy policy, long deadline)
+    private ProviderResponse postWithRetries(ChatRequest request, Dialect tried, Retries policy, long deadline)
             throws Unavailable {
-        for (int retries = 0; ; retries++) {
-            ProviderResponse response = post(request, tried, deadline);
-            Optional<Duration> delay = policy.delay(response, retries, Duration.ofNanos(deadline - System.nanoTime()));
-            if (delay.isEmpty()) {
-                return response;
-            }
-            try {
-                Thread.sleep(delay.get());
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                return response;
-            }
+        try {
+            return policy.within(() -> Duration.ofNanos(deadline - System.nanoTime()))
+                    .get(() -> post(request, tried, deadline));
+        } catch (FailsafeException e) {
+            throw e.getCause() instanceof Unavailable cause ? cause : new Unavailable("Onsite is stopping.");
         }
     }
 

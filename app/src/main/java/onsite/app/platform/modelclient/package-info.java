@@ -5,7 +5,7 @@
 /// an interview in an [onsite.rubrics.TurnRequest], and [ModelTurns] gets a checked decision, from this model or from
 /// an app that holds the interview. The feature stores it with the message, so no page load waits for a model.
 ///
-/// A [ChatRequest] speaks the server's [Dialect]. When it fails, [RetryPolicy] decides whether to repeat it, and
+/// A [ChatRequest] speaks the server's [Dialect]. When it fails, [Retries] decides whether to repeat it, and
 /// [ProviderErrors] explains why it failed. [ModelTurns] also rests a model that keeps failing.
 ///
 /// [RecognizerSettings] and [RecognizerClient] do the same for a server that transcribes speech.

@@ -3,6 +3,7 @@ package onsite.app.platform.modelclient;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.failsafe.spi.Scheduler;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -10,10 +11,10 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import onsite.app.interview.reading.ScriptedReader;
 import onsite.app.platform.modelclient.ChatServer.Response;
 import onsite.app.platform.modelclient.LanguageModelClient.Message;
@@ -118,17 +119,29 @@ class ProviderFailuresTest {
     void itWaitsAsLongAsTheProviderAsksButNotPastTheDeadline(String header, String value, String body, Duration wait) {
         var response = new ProviderResponse(429, Map.of(header, value, "date", "Thu, 10 Dec 2026 08:00:00 GMT"), body);
 
-        assertThat(RetryPolicy.BACKGROUND.delay(response, 0, HOUR)).contains(wait);
-        assertThat(RetryPolicy.BACKGROUND.delay(response, 0, wait)).isEmpty();
+        assertThat(waits(response, HOUR))
+                .isNotEmpty()
+                .allSatisfy(each -> assertThat(each).isBetween(wait, wait.plusMillis(200)));
+        assertThat(waits(response, wait)).isEmpty();
+    }
+
+    /// The pauses between the requests of a reading that always gets this response.
+    private static List<Duration> waits(ProviderResponse response, Duration left) {
+        List<Duration> waits = new ArrayList<>();
+        Retries.BACKGROUND
+                .within(() -> left)
+                .with((task, delay, unit) -> {
+                    waits.add(Duration.of(delay, unit.toChronoUnit()));
+                    return Scheduler.DEFAULT.schedule(task, 0, unit);
+                })
+                .getAsync(() -> response)
+                .join();
+        return waits.stream().filter(Duration::isPositive).toList();
     }
 
     @Test
     void withoutAHintAReadingBacksOffForMoreThanAMinute() {
-        List<Duration> waits = IntStream.range(0, 100)
-                .mapToObj(
-                        retries -> RetryPolicy.BACKGROUND.delay(new ProviderResponse(429, Map.of(), ""), retries, HOUR))
-                .flatMap(Optional::stream)
-                .toList();
+        List<Duration> waits = waits(new ProviderResponse(429, Map.of(), ""), HOUR);
 
         assertThat(waits).hasSize(6).isSorted();
         assertThat(waits.stream().mapToLong(Duration::toMillis).sum()).isBetween(61_000L, 80_000L);
