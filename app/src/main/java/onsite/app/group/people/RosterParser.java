@@ -50,7 +50,7 @@ final class RosterParser {
     /// Reads the field `names`, and keeps the first row of each email. The result is only valid if the form has no
     /// errors afterward.
     static List<Invitee> read(Form form) {
-        String text = form.value("names").replace("\ufeff", "");
+        String text = form.value("names").replace("\ufeff", "").replaceAll("(?m)^```\\w*$", "");
         Set<String> emails = new HashSet<>();
         List<Invitee> people = table(text).map(table -> rows(table, form)).orElseGet(() -> lines(text)).stream()
                 .filter(person -> person.email().isEmpty() || emails.add(person.email()))

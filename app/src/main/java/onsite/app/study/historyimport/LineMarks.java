@@ -13,7 +13,9 @@ import java.util.stream.Collectors;
 /// after the title. A word counts only if Onsite knows it as a mark, or if several entries end in it.
 final class LineMarks {
     private static final int LENGTH_MAX = 500;
-    private static final Pattern SYMBOL = Pattern.compile("\\[[ xX]?]|~~|[\\p{So}√×&&[^°™®©─-╿]]");
+
+    /// Not units, such as ℃ and ㎡, and not the lines of a table.
+    private static final Pattern SYMBOL = Pattern.compile("\\[[ xX]?]|~~|[\\p{So}√×&&[^°®©℀-⅏㌀-㏿─-╿]]");
 
     /// A few words after punctuation, or else the last word.
     private static final List<Pattern> ENDINGS = List.of(

@@ -28,6 +28,7 @@ class RosterParserTest {
                 "CS 101, fall\nNom;Prénom;Courriel\nLee;Noa;noa@x.example",
                 "name,first_name,email,notes\nNoa Lee,Noa,noa@x.example,\"two\nlines\"\nNoa Lee,Noa,NOA@x.example",
                 "\"Noa Lee\",noa@x.example",
+                "```csv\r\nName,Email\r\nNoa Lee,noa@x.example\r\n```",
                 "\ufeffNoa\tLee\tnoa@x.example"
             })
     void everyLayoutGivesTheSamePerson(String roster) {

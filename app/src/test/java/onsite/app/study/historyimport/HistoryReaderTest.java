@@ -306,6 +306,7 @@ class HistoryReaderTest {
         ~~3Sum~~¶LRU Cache                                                 => status ~~?; no status?
         15. 3Sum¶146. LRU Cache (sen)¶322. Coin Change (sen)               => no status?; status sen?
         Title,Topic,Language,Minutes¶3Sum,Arrays,Go,20¶Two Sum,Arrays,Go,20 => 3Sum; Two Sum
+        15. 3Sum 66 ℃, 84 ㎡, № 63¶Two Sum                                  => 3Sum; Two Sum
         Title,Done,Premium¶3Sum,yes,no¶LRU Cache,no,yes                    => 3Sum
         """)
     void aMarkMeansWhatItSaysOrIsAQuestion(String list, String expected) {

@@ -39,7 +39,7 @@ final class PastedText {
 
     /// Without the invisible characters that pages add.
     static String question(String text) {
-        String question = text.replace("\r\n", "\n")
+        String question = text.replaceAll("\r\n?", "\n")
                 .replace('\u00a0', ' ')
                 .replaceAll("[\\p{Cc}\\u200b\\ufeff&&[^\\n\\t]]", "")
                 .strip();
