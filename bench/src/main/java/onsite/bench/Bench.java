@@ -1,13 +1,10 @@
 package onsite.bench;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import onsite.exercise.Language;
 
 /// Runs the benchmark named on the command line, and prints its table. `bench/run` lists them.
@@ -15,7 +12,7 @@ public final class Bench {
     private static final long SOAK_SEED = 11;
     private static final int SOAK_PROBLEMS = 24;
     private static final List<String> SIZE_PROBLEMS = List.of("two-sum", "coin-change");
-    private static final Duration SIZE_TIME = Duration.ofSeconds(172);
+    private static final Duration SIZE_TIME = Duration.ofSeconds(240);
     private static final String WRONG =
             "class Solution { public int[] twoSum(int[] a, int t) { return new int[] {0, 1}; } }";
 
@@ -103,24 +100,21 @@ public final class Bench {
         int patience = patient ? 20 : 1;
         Deadline end = Deadline.in(SIZE_TIME.multipliedBy(patience));
         var workload = new Workload(root.resolve("content/problems"), SIZE_PROBLEMS);
-        Map<String, String> judgements = new HashMap<>();
+
         try (OnsiteServer onsite = OnsiteServer.start(root, home)) {
             for (String problem : SIZE_PROBLEMS) {
                 workload.submit(onsite, problem, Language.JAVA); // generates its tests
             }
             for (String source : List.of(workload.source("two-sum", Language.JAVA), WRONG)) {
-                ObjectNode judgement = onsite.submit("two-sum", Language.JAVA, source);
-                judgements.put(
-                        judgement.path("verdict").asText(),
-                        judgement.without("id").toString());
+                onsite.submit("two-sum", Language.JAVA, source);
             }
         }
         var table = new TargetComparisonTable();
-        var data = new GeneratedJournal(root.resolve("content"), judgements);
+        var data = new GeneratedJournal(root.resolve("content"), LargeJournalBench.storedJudgements(home));
         var large = new LargeJournalBench(root, home, data, table, patience);
         large.importing();
-        large.fill();
         large.pages();
+        large.erasing();
         large.kills(workload, end);
         System.out.println(MachineInfo.description() + "\n\n" + table.text());
         System.out.println("\n" + large.growth());

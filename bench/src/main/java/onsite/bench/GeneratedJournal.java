@@ -21,7 +21,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /// A seeded journal with ten times a typical candidate's data: two years of submissions, card reviews, external
-/// exercises and applications, and a plan. It has format 212, which every later version reads.
+/// exercises and applications, and a plan. Its export has format 212, which every later version reads.
 final class GeneratedJournal {
     static final int SUBMISSIONS = 20_000;
     static final int REVIEWS = 55_000;

@@ -10,6 +10,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -48,6 +49,8 @@ record LargeJournalBench(Path root, Path home, GeneratedJournal data, TargetComp
             "/setup");
     private static final String DRAFT = "/api/v1/drafts/two-sum/java";
     private static final int VISITS = 3;
+    private static final int STARTS = 5;
+    private static final int USUAL_SAVES = 50;
     private static final int BROWSERS = 50;
     private static final int KILLS = 30;
     private static final int SUBMISSIONS_A_KILL = 4;
@@ -108,8 +111,17 @@ record LargeJournalBench(Path root, Path home, GeneratedJournal data, TargetComp
         Files.delete(file);
     }
 
-    void fill() throws IOException, InterruptedException, SQLException {
-        fill(data);
+    /// The latest one with each verdict.
+    static Map<String, String> storedJudgements(Path home) throws SQLException {
+        Map<String, String> judgements = new HashMap<>();
+        try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + home.resolve("onsite.db"));
+                Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery("select verdict, judgement from judgements order by at")) {
+            while (row.next()) {
+                judgements.put(row.getString(1), row.getString(2));
+            }
+        }
+        return judgements;
     }
 
     private void fill(GeneratedJournal journal) throws IOException, InterruptedException, SQLException {
@@ -133,15 +145,68 @@ record LargeJournalBench(Path root, Path home, GeneratedJournal data, TargetComp
         }
     }
 
-    void pages() throws IOException, InterruptedException, ExecutionException {
+    /// Leaves the large journal in the database.
+    void pages() throws IOException, InterruptedException, ExecutionException, SQLException {
+        empty();
+        double withoutData = firstPage();
+        fill(data);
+        table.row("size on disk", (Files.size(database()) >> 20) + " MB", "", true);
+        double withData = firstPage();
+        table.row(
+                "first page after a start (`/today`)",
+                seconds(withData) + ", and " + seconds(withoutData) + " without data",
+                "≤ 1.3× as long",
+                withData <= 1.3 * withoutData);
         try (OnsiteServer onsite = OnsiteServer.start(root, home)) {
-            long began = System.nanoTime();
-            boolean shown = onsite.visit("/today", within(6));
-            row("first page after a start (`/today`)", shown, Samples.millisSince(began), "", 1_000);
+            onsite.visit("/today", within(6));
             everyPage(onsite);
             crowd(onsite);
             onsite.kill();
         }
+    }
+
+    /// The median of several starts, in milliseconds.
+    private double firstPage() throws IOException, InterruptedException {
+        var starts = new Samples();
+        for (int i = 0; i < STARTS; i++) {
+            try (OnsiteServer onsite = OnsiteServer.start(root, home)) {
+                long began = System.nanoTime();
+                onsite.visit("/today", within(10));
+                starts.addSince(began);
+                onsite.killAll();
+            }
+        }
+        return starts.median();
+    }
+
+    /// Saves a draft without a pause, before and while one problem's code is erased.
+    void erasing() throws IOException, InterruptedException, ExecutionException {
+        try (OnsiteServer onsite = OnsiteServer.start(root, home);
+                var thread = Executors.newSingleThreadExecutor()) {
+            onsite.visit("/today", within(10));
+            var usual = new Samples();
+            for (int i = 0; i < USUAL_SAVES; i++) {
+                save(onsite, usual);
+            }
+            var during = new Samples();
+            Future<Boolean> erased =
+                    thread.submit(() -> onsite.post("/trash/erase?type=code&id=problem:coin-change", "", within(60)));
+            do {
+                save(onsite, during);
+            } while (!erased.isDone());
+            table.row(
+                    "slowest save during an erasure",
+                    seconds(during.millis(1)) + ", and " + seconds(usual.millis(1)) + " before it",
+                    "≤ 3× as long",
+                    erased.get() && during.millis(1) <= 3 * usual.millis(1));
+            onsite.kill();
+        }
+    }
+
+    private void save(OnsiteServer onsite, Samples saves) throws IOException, InterruptedException {
+        long began = System.nanoTime();
+        onsite.save(DRAFT, "edit " + began, within(60));
+        saves.addSince(began);
     }
 
     /// A new entry before each visit makes the server rank the exercises again.

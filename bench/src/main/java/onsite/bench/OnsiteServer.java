@@ -152,10 +152,14 @@ final class OnsiteServer implements AutoCloseable {
 
     /// Adds a small entry to the journal.
     void addWin(Deadline deadline) throws IOException, InterruptedException {
-        send(
-                request("/day/wins")
+        post("/day/wins", "text=Slept+well", deadline);
+    }
+
+    boolean post(String path, String form, Deadline deadline) throws IOException, InterruptedException {
+        return send(
+                request(path)
                         .header("Content-Type", "application/x-www-form-urlencoded")
-                        .POST(HttpRequest.BodyPublishers.ofString("text=Slept+well")),
+                        .POST(HttpRequest.BodyPublishers.ofString(form)),
                 deadline);
     }
 
