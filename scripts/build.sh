@@ -12,7 +12,7 @@ stale() {
     [ -f "$built/stamp" ] || return 0
     [ -n "$(find "$root/pom.xml" "$root"/app/pom.xml "$root"/engine/*/pom.xml \
         "$root/systems/pom.xml" "$root"/app/src/main "$root"/engine/*/src/main \
-        "$root/systems/src/main" \
+        "$root/systems/src/main" "$root/migrations/pom.xml" "$root/migrations/src/main" \
         \( -path "$served/java/*.jte" -o -path "$served/resources" \) -prune -o \
         -newer "$built/stamp" -print 2>/dev/null | head -n 1)" ]
 }

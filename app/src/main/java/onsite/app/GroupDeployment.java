@@ -47,7 +47,7 @@ import org.slf4j.LoggerFactory;
 record GroupDeployment(CommandContext context, GroupSettings settings, int port) implements Deployment {
     @Override
     public Store openStore() {
-        return Store.open(settings.database());
+        return Store.open(settings.database(), context.migrations());
     }
 
     @Override

@@ -50,7 +50,7 @@ final class InviteCommand implements Runnable {
         Optional<String> known =
                 settings.group().address().map(Object::toString).or(() -> new GroupAddressFile(context.home()).read());
         String server = known.orElse("http://127.0.0.1:" + FastPathLauncher.PORT);
-        try (Store store = Store.open(settings.database())) {
+        try (Store store = Store.open(settings.database(), context.migrations())) {
             var invitations = new InvitationService(store, context.clock());
             for (int i = 0; i < count; i++) {
                 context.out().println(server + invitations.fromCommandLine(chosen));

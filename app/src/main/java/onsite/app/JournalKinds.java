@@ -9,6 +9,7 @@ import onsite.app.exercises.codereview.ReviewEntries;
 import onsite.app.exercises.incident.ShiftEntries;
 import onsite.app.exercises.systemdesign.DesignEntries;
 import onsite.app.interview.advice.AdviceEntries;
+import onsite.app.interview.advice.KeptAdvice;
 import onsite.app.interview.loops.KeptDecision;
 import onsite.app.interview.mock.CodeSnapshots;
 import onsite.app.platform.attempts.HintLog;
@@ -20,7 +21,6 @@ import onsite.app.platform.cards.CardPicture;
 import onsite.app.platform.cards.CardTombstones;
 import onsite.app.platform.cards.CustomCard;
 import onsite.app.platform.lessons.LessonEntries;
-import onsite.app.platform.modelclient.StoredRemark;
 import onsite.app.platform.pasted.PastedDesign;
 import onsite.app.platform.pasted.PastedProblem;
 import onsite.app.platform.pasted.PastedQuestion;
@@ -73,6 +73,7 @@ public final class JournalKinds implements JournalSchema {
                 ImportLog.IMPORTS,
                 ImportLog.MERGES,
                 ImportLog.RETRACTIONS,
+                KeptAdvice.KIND,
                 KeptDecision.KIND,
                 KeptRound.KIND,
                 LessonEntries.KIND,
@@ -90,12 +91,12 @@ public final class JournalKinds implements JournalSchema {
                 PracticeEntryLog.CORRECTIONS,
                 ReadingStore.KIND,
                 ReviewEntries.KIND,
+                ReviewEntries.PULL_REQUESTS,
                 RoundEntries.ADVICE,
                 RoundEntries.LINES,
                 RoundEntries.SESSION_SCORE,
                 ShiftEntries.KIND,
                 StoredInterviewTarget.KIND,
-                StoredRemark.KIND,
                 StoryEntries.KIND,
                 TimeZoneLog.KIND,
                 TranscriptStore.KIND,

@@ -46,7 +46,7 @@ record LocalDeployment(CommandContext context, DataFolder home, int port) implem
 
     @Override
     public Store openStore() {
-        return Store.open(home.database());
+        return Store.open(home.database(), context.migrations());
     }
 
     @Override

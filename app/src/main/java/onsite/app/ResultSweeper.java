@@ -10,8 +10,8 @@ import onsite.app.platform.store.Store;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Stores the results that no page has asked for, so that the next upgrade can't change them: those of older versions,
-/// of imports, and of rounds whose verdicts came after the end. Runs in the background when the server starts, and
+/// Stores the results that no page has asked for, so that the next upgrade can't change them: those of imports, and of
+/// rounds whose verdicts came after the end. Runs in the background when the server starts, and
 /// again when it stops.
 final class ResultSweeper implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(ResultSweeper.class);

@@ -72,7 +72,6 @@ import onsite.app.platform.monitoring.MonitoringRoutes;
 import onsite.app.platform.practice.PracticeHistory;
 import onsite.app.platform.roundformats.RoundFormats;
 import onsite.app.platform.rounds.FirstSight;
-import onsite.app.platform.rounds.ReadingStore;
 import onsite.app.platform.rounds.RoundEntries;
 import onsite.app.platform.schedule.StoredInterviewTarget;
 import onsite.app.platform.search.ExerciseSearch;
@@ -206,7 +205,7 @@ record RouteTableFactory(
         var table = new RouteTable(
                 routes(app, mocks, adviceOf.apply(app), drills, readiness, plans, lists),
                 (request, problem) -> app.show(request, "platform/web/error", problem.title(), Section.NONE, problem));
-        return new Site(table, person -> keepResults(mocks, drills, person));
+        return new Site(table, person -> keepResults(mocks, adviceOf.apply(app), drills, person));
     }
 
     private AdviceService adviceService(MockContext mocks, BackgroundRequests jobs) {
@@ -215,15 +214,15 @@ record RouteTableFactory(
         return new AdviceService(new ServerReader(readings, jobs), rooms);
     }
 
-    private void keepResults(MockContext mocks, DrillPages drills, PersonId person) {
+    private void keepResults(MockContext mocks, AdviceService advice, DrillPages drills, PersonId person) {
         Journal journal = store.journal(person);
-        new ReadingStore(journal).addMissingTallies();
-        new RoundKeeper(mocks, person).keepAll();
+
         if (RoundEntries.hasUnscoredSessions(journal)) {
             UserContext user = mocks.app().user(person);
             context.features().forEach(feature -> feature.keepScores(mocks.app(), user));
             drills.keepScores(user);
         }
+        new RoundKeeper(mocks, advice, person).keepAll();
     }
 
     /// Every route of the server. Each feature adds those of its exercises.

@@ -1,8 +1,9 @@
 package onsite.app;
 
 import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.targetOwner;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
-import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -37,6 +38,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.app.platform.command.CommandContext;
+import onsite.app.platform.store.Store;
+import onsite.migrations.Migrations;
 import onsite.runner.ProgramRunner;
 import onsite.runner.ProgramRunnerSettings;
 import onsite.runner.sandbox.Sandbox;
@@ -81,7 +84,7 @@ class ArchitectureTest {
     @Test
     void everyModuleIsChecked() {
         assertThat(ENGINE).contains("onsite.judge..");
-        Stream.concat(Stream.of(ENGINE), Stream.of("onsite.systems..", "onsite.app.."))
+        Stream.concat(Stream.of(ENGINE), Stream.of("onsite.systems..", "onsite.migrations..", "onsite.app.."))
                 .forEach(module -> assertThat(ALL.that(resideInAPackage(module)))
                         .as(module)
                         .isNotEmpty());
@@ -312,27 +315,44 @@ class ArchitectureTest {
         return uses;
     }
 
-    /// An unfinished round has today's rules, so only scores and debriefs can need others.
+    /// Opening and importing convert old data, so that nothing else has to know an old format or rule.
     @Test
-    void noTurnAndNoTemplateAsksForTheVersionOfItsRules() throws IOException {
+    void onlyOpeningAndImportingUseTheMigrations() {
         noClasses()
-                .that(
-                        resideInAPackage("onsite.interviewer..")
-                                .or(
-                                        nameMatching(
-                                                ".*\\.(\\w*(Turn|Routes|Actions)|Design(Policy|Replies|Message|Hints)|EstimateListener|Situations|RoundNarration|MessageLines)")))
+                .that()
+                .resideOutsideOfPackages("onsite.migrations..", "onsite.app.platform.store.*")
+                .and()
+                .haveNameNotMatching(".*\\.(Store|CommandContext|ContentForMigrations)")
+                .should()
+                .dependOnClassesThat(resideInAPackage("onsite.migrations..").and(not(name(Migrations.class.getName()))))
+                .orShould()
+                .accessTargetWhere(targetOwner(resideInAPackage("onsite.migrations..")))
+                .check(ALL);
+        noClasses()
+                .that()
+                .resideOutsideOfPackage("onsite.migrations..")
                 .should()
                 .dependOnClassesThat()
-                .haveSimpleNameEndingWith("RuleVersion")
+                .resideInAPackage("onsite.migrations.*")
                 .check(ALL);
-        try (Stream<Path> files = Files.walk(APP)) {
-            for (Path file :
-                    files.filter(each -> each.toString().endsWith(".jte")).toList()) {
-                assertThat(file)
-                        .content()
-                        .doesNotContainPattern("RuleVersion|beganUnder|(plan\\(\\)|item\\(?\\)?)\\.rules\\(\\)");
-            }
-        }
+        noClasses()
+                .that()
+                .resideInAPackage("onsite.migrations..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("onsite.app..")
+                .check(ALL);
+    }
+
+    /// Without the exercises, an old round would be converted without its result.
+    @Test
+    void peoplesDataIsOpenedWithTheExercises() {
+        noClasses()
+                .should()
+                .callMethod(Store.class, "open", Path.class)
+                .orShould()
+                .callMethod(Store.class, "open", String.class)
+                .check(ALL);
     }
 
     @Test
@@ -445,7 +465,7 @@ class ArchitectureTest {
     void sqlLivesInStoresAlone() {
         noClasses()
                 .that()
-                .resideOutsideOfPackages("onsite.app.platform.store..", "onsite.systems..")
+                .resideOutsideOfPackages("onsite.app.platform.store..", "onsite.migrations..", "onsite.systems..")
                 .and()
                 .haveNameNotMatching(
                         ".*(Store|Queries|JudgeJobQueue|ServerHeartbeatRegistry|CollaborativeText|LoginRateLimiter)(\\$.*)?")

@@ -24,7 +24,6 @@ import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.registry.ExerciseStage;
 import onsite.app.platform.registry.ExercisesOfType;
 import onsite.app.platform.rounds.MockEventLog;
-import onsite.app.platform.rounds.MockEventLog.Kind;
 import onsite.app.platform.rounds.RoundPlan;
 import onsite.app.platform.store.GroupScope;
 import onsite.app.platform.store.PersonId;
@@ -42,6 +41,7 @@ import onsite.exercise.Submission;
 import onsite.exercise.TestScope;
 import onsite.exercise.Verdict;
 import onsite.exercise.interview.RoundType;
+import onsite.labs.LabResult;
 import org.jsoup.Jsoup;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -56,6 +56,8 @@ import org.junit.jupiter.api.io.TempDir;
 public abstract class ExerciseContract {
     /// At least one for each test of a class that calls [#fresh].
     private static final int COPIES = 10;
+
+    private static final LabResult.Passed PASSED_LAB = new LabResult.Passed(1, 0, List.of(), Optional.empty());
 
     /// Progress only shows the rounds of the target company, so this one has all that the tests need.
     private static final String COMPANY = """
@@ -264,7 +266,11 @@ public abstract class ExerciseContract {
         // In one transaction, so that the server never finds it waiting for a judge.
         store.inTransaction(GroupScope.EVERYTHING, () -> {
             store.submissions().accept(PersonId.LOCAL, submission, code, new TestScope.All(), clock.instant());
-            store.submissions().judged(submission, judgement, clock.instant());
+            store.submissions()
+                    .judged(
+                            submission,
+                            accepted && id.is("lab") ? judgement.withEvidence(PASSED_LAB) : judgement,
+                            clock.instant());
         });
         return submission;
     }
@@ -286,7 +292,7 @@ public abstract class ExerciseContract {
     public SessionId startRound(RoundType type, ExerciseId exercise) {
         SessionId round = SessionId.next(random);
         clock.pass(Duration.ofMinutes(2));
-        rounds().append(round, Kind.ROUND, RoundPlan.single(type, exercise, 15).json(), clock.instant());
+        rounds().append(round, RoundPlan.single(type, exercise, 15), clock.instant());
         return round;
     }
 

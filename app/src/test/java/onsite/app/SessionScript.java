@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.http.HttpResponse;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -16,23 +15,29 @@ import onsite.app.exercises.incident.ShiftEntries;
 import onsite.app.exercises.systemdesign.DesignEntries;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.session.SessionEventLog;
-import onsite.app.platform.session.SessionEventLog.StoredEvent;
 import onsite.app.platform.store.Journal;
 import onsite.app.platform.store.JournalEntryKind;
 import onsite.app.platform.store.SubmissionId;
+import onsite.coach.session.TimedEvent;
+import onsite.codebase.assisted.round.AssistedEvent;
+import onsite.codebase.review.ProgramReview;
+import onsite.codebase.review.ReviewEvent;
 import onsite.exercise.ExerciseId;
 import onsite.incident.drill.DrillCatalog;
 
 /// How [SessionContractTest] goes through one type of timed session, on its cheapest exercise.
-@SuppressWarnings("ImmutableEnumChecker")
-public // its maps and entry kinds never change
-enum SessionScript {
+@SuppressWarnings("ImmutableEnumChecker") // its maps and entry kinds never change
+public enum SessionScript {
     CODE_REVIEW("reviews:threads", ReviewEntries.KIND, Map.of("language", "java"), "4 of ", "") {
         // Three answers earn a vote. The form for an answer would run the program.
         @Override
         public void work(Candidate candidate, String room) throws Exception {
             for (int i = 0; i < 3; i++) {
-                append(candidate, room, Map.of("do", "answer", "claim", "merge"));
+                append(
+                        candidate,
+                        room,
+                        ReviewEntries.KIND,
+                        new ReviewEvent.Answer(ProgramReview.Claim.MERGE, "", "", "", "", ReviewEvent.ProgramRun.NONE));
                 candidate.post(new Form(room + "/next", Map.of("number", String.valueOf(i))));
             }
         }
@@ -40,7 +45,7 @@ enum SessionScript {
         @Override
         public Form lastForm(Candidate candidate, String room) {
             long number = events(candidate, room).stream()
-                    .filter(event -> event.containsValue("next"))
+                    .filter(ReviewEvent.Next.class::isInstance)
                     .count();
             return new Form(room + "/end", Map.of("number", String.valueOf(number)));
         }
@@ -88,9 +93,10 @@ enum SessionScript {
             candidate.post(new Form(room + "/stop", Map.of()));
             if (hiddenTestResults.isEmpty()) {
                 candidate.post(replay);
-                hiddenTestResults.putAll(events(candidate, room).getLast());
+                hiddenTestResults =
+                        Optional.of((AssistedEvent) events(candidate, room).getLast());
             } else {
-                append(candidate, room, hiddenTestResults);
+                append(candidate, room, AssistedEntries.KIND, hiddenTestResults.get());
             }
             candidate.post(new Form(room + "/answer", Map.of()));
             return replay;
@@ -98,7 +104,7 @@ enum SessionScript {
 
         @Override
         public String endEvent() {
-            return "scored";
+            return "Scored";
         }
 
         @Override
@@ -132,7 +138,7 @@ enum SessionScript {
     /// A weak session gets no vote if it ends in its first third.
     private static final Duration LONG_ENOUGH = Duration.ofMinutes(30);
 
-    private static final Map<String, String> hiddenTestResults = new HashMap<>();
+    private static Optional<AssistedEvent> hiddenTestResults = Optional.empty();
 
     public record Form(String address, Map<String, String> fields) {}
 
@@ -162,7 +168,7 @@ enum SessionScript {
     }
 
     private final String exercise;
-    private final JournalEntryKind<JournalEntryKind.Fields> log;
+    private final JournalEntryKind<?> log;
     private final Map<String, String> startForm;
     private final String traceOfWork;
     private final String guessPath;
@@ -171,7 +177,7 @@ enum SessionScript {
     /// @param guessPath empty if the debrief doesn't wait for a guess
     SessionScript(
             String exercise,
-            JournalEntryKind<JournalEntryKind.Fields> log,
+            JournalEntryKind<?> log,
             Map<String, String> startForm,
             String traceOfWork,
             String guessPath) {
@@ -198,7 +204,7 @@ enum SessionScript {
 
     /// The stored name of the event that ends the session.
     public String endEvent() {
-        return "end";
+        return "End";
     }
 
     public ExerciseId exercise() {
@@ -217,17 +223,17 @@ enum SessionScript {
         return Optional.of(guessPath).filter(path -> !path.isEmpty());
     }
 
-    /// The fields of a session's stored events.
-    public List<Map<String, String>> events(Candidate candidate, String room) {
-        return new SessionEventLog(candidate.journal(), log)
+    /// A session's stored events.
+    public List<?> events(Candidate candidate, String room) {
+        return new SessionEventLog<>(candidate.journal(), log)
                 .find(id(room)).orElseThrow().events().stream()
-                        .map(StoredEvent::fields)
+                        .map(TimedEvent::event)
                         .toList();
     }
 
-    void append(Candidate candidate, String room, Map<String, String> fields) {
-        new SessionEventLog(candidate.journal(), log)
-                .append(id(room), new StoredEvent(fields, candidate.clock().instant()));
+    static <V> void append(Candidate candidate, String room, JournalEntryKind<V> kind, V event) {
+        new SessionEventLog<>(candidate.journal(), kind)
+                .append(id(room), new TimedEvent<>(event, candidate.clock().instant()));
     }
 
     private static SubmissionId id(String room) {

@@ -42,7 +42,7 @@ ride-hailing:
   location: {kind: service, machines: 5, calls: [geo]}
   nearby: {kind: service, machines: 3, calls: [geo, {to: maps, timeout: 80ms, fallback: rough}]}
   rough: {kind: service, machines: 2}
-  rides: {kind: service, machines: 2, calls: [{to: orders, wait: false}]}
+  rides: {kind: service, machines: 2, calls: [orders]}
   orders: {kind: queue, machines: 2, calls: [{to: matcher, wait: false}]}
   matcher: {kind: worker, machines: 2, calls: [geo, db]}
   geo: {kind: cache, machines: 4}
@@ -70,7 +70,7 @@ booking-system:
   prices: {kind: service, machines: 2, calls: [{to: priceq}]}
   cache: {kind: cache, machines: 3, misses: [{to: replicas}]}
   replicas: {kind: database, machines: 4}
-  db: {kind: database, machines: 2}
+  db: {kind: database, machines: 2, calls: [{to: replicas, wait: false}]}
   payq: {kind: queue, machines: 2, calls: [{to: payers, wait: false}]}
   priceq: {kind: queue, machines: 2, calls: [{to: pricers, wait: false}]}
   payers: {kind: worker, machines: 2, calls: [{to: psp, key: true, timeout: 3s, retries: 2}, {to: db}]}
@@ -191,7 +191,7 @@ route-planning:
   hook: {kind: service, machines: 2, calls: [{to: q}]}
   q: {kind: queue, machines: 2, calls: [{to: fetch, wait: false}]}
   fetch: {kind: worker, machines: 2, calls: [{to: provider, timeout: 2s, required: false}, {to: speeds}]}
-  speeds: {kind: storage, machines: 2}
+  speeds: {kind: storage, machines: 2, calls: [{to: engine, wait: false}]}
   provider: {kind: external}
 stay-search:
   lb: {kind: balancer, machines: 2, calls: [{to: search, for: search}, {to: writes, for: book}, {to: writes, for: edit}, {to: importer, for: import}]}

@@ -13,7 +13,6 @@ import onsite.app.TestContext;
 import onsite.app.platform.context.Feature;
 import onsite.app.platform.registry.ExerciseStage;
 import onsite.app.platform.roundformats.RoundFormat;
-import onsite.app.platform.rounds.MockEventCodec;
 import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.RoundPlan;
 import onsite.app.platform.store.SessionId;
@@ -64,8 +63,8 @@ class CandidateLanguageTest {
                 .filter(each -> design.is(each.kind()))
                 .findFirst()
                 .orElseThrow();
-        RoundPlan plan = RoundPlan.single(format.countsAs(), design, 60).withCurrentRules();
-        MockEventCodec.append(new MockEventLog(server.store().journal()), id, plan, Instant.now());
+        RoundPlan plan = RoundPlan.single(format.countsAs(), design, 60);
+        new MockEventLog(server.store().journal()).append(id, plan, Instant.now());
         String round = "/interview/session/" + id;
         String draft = "/api/v1/drafts/%s/python?round=%s"
                 .formatted(new ExerciseStage(design, 1).idAmong(2).shortText(), id);

@@ -1,6 +1,7 @@
 package onsite.concurrency;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.concurrency.KataResult.Failed;
@@ -8,32 +9,28 @@ import onsite.concurrency.KataResult.Lock;
 import onsite.concurrency.KataResult.Place;
 import onsite.concurrency.KataResult.Variable;
 import onsite.exercise.Evidence;
-import org.jspecify.annotations.Nullable;
 
 /// A failing thread interleaving, as stored in the judgement. Strings may be empty.
 ///
 /// @param about a readable description of what the threads do
-/// @param account null in judgements of older versions
+
 public record Interleaving(
-        String about,
-        List<Actor> threads,
-        List<Step> steps,
-        List<Stuck> stuck,
-        @Nullable Account account) implements Evidence {
+        String about, List<Actor> threads, List<Step> steps, List<Stuck> stuck, Optional<Account> account)
+        implements Evidence {
     /// The parts of the failure message, and the test program's setup and final calls.
     ///
     /// @param should the expected behavior, unless `happened` includes it
     /// @param promise the violated guarantee from the statement
     /// @param setup the code that runs before the threads start
     /// @param afterwards the calls made after all threads have ended
-    /// @param headline the first sentence of `happened`; null in judgements of older versions
+    /// @param headline the first sentence of `happened`
     public record Account(
             String happened,
             String should,
             String promise,
             String setup,
             List<String> afterwards,
-            @Nullable String headline) {}
+            Optional<String> headline) {}
 
     /// A thread of the test program.
     ///
@@ -84,13 +81,13 @@ public record Interleaving(
                                     stuck.lock().map(Lock::holder).orElse(""));
                         })
                         .toList(),
-                new Account(
+                Optional.of(new Account(
                         failed.sentence(),
                         failed.should(),
                         failed.promise(),
                         failed.program().create(),
                         failed.program().afterwards(),
-                        failed.headline()));
+                        Optional.of(failed.headline()))));
     }
 
     /// A line for each step, such as `T1, line 6: reads hits: 0`.

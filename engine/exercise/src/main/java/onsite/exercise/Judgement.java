@@ -311,7 +311,7 @@ public record Judgement(
             return explained().map(Counterexample::line).orElse(line);
         }
 
-        /// Judgements from older versions have no message for the smallest input.
+        /// The smallest input may have no message.
         private Optional<Counterexample> explained() {
             return smallest.filter(each -> !each.message().isEmpty());
         }
@@ -497,7 +497,7 @@ public record Judgement(
     ///
     /// @param expected the larger of the required extra space and the memory that any solution has to hold
     /// @param measured empty if the measurement was inconclusive
-    /// @param extra the same without the input; empty in judgements from older versions, and in the nested value
+    /// @param extra the same without the input; empty if it wasn't measured, and in the nested value
     public record MeasuredMemory(
             ComplexityClass expected,
             Optional<ComplexityClass> measured,

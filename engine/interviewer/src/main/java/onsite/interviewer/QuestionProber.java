@@ -67,7 +67,7 @@ record QuestionProber(QuestionSituation now) {
         if (asked.size() >= QUESTIONS_MAX) {
             return Optional.empty();
         }
-        return byRule(asked, new HashSet<>(now.covered()), text);
+        return byRule(asked, new HashSet<>(), text);
     }
 
     private Optional<Probe> byRule(List<Probe> asked, Set<String> covered, String text) {

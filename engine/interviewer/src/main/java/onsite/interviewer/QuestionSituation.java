@@ -3,7 +3,6 @@ package onsite.interviewer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Supplier;
 import onsite.exercise.interview.Level;
 import onsite.rubrics.AnswerType;
@@ -11,7 +10,7 @@ import onsite.rubrics.Turn.Probe;
 
 /// Everything that the interviewer's next line in a question round depends on, except for the candidate's message.
 ///
-/// @param covered the topics that a model found dealt with, in a round that began in an earlier version
+
 /// @param left on the round's clock; negative in overtime
 /// @param earlierStories those that the candidate told before in this round
 /// @param heardInLoop the probes so far in the whole loop, or in a round of its own
@@ -21,7 +20,7 @@ public record QuestionSituation(
         Question question,
         Level level,
         Transcript transcript,
-        Set<String> covered,
+
         Duration left,
         List<String> earlierStories,
         Supplier<List<Probe>> heardInLoop,
@@ -44,7 +43,7 @@ public record QuestionSituation(
     }
 
     public QuestionSituation {
-        covered = Set.copyOf(covered);
+
         earlierStories = List.copyOf(earlierStories);
     }
 

@@ -11,6 +11,9 @@ import java.util.stream.Stream;
 public record SavedLines(int events, List<SaidLine> lines) {
     public static final SavedLines NONE = new SavedLines(0, List.of());
 
+    /// The number of events of lines to which nothing may be added.
+    public static final int FINAL = Integer.MAX_VALUE;
+
     public SavedLines {
         lines = List.copyOf(lines);
     }

@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import onsite.exercise.interview.Level;
 import onsite.rubrics.AnswerType;
 import org.junit.jupiter.api.Test;
@@ -26,7 +25,6 @@ class QuestionPolicyTest {
                 question,
                 Level.SENIOR,
                 transcript,
-                Set.of(),
                 left,
                 List.of(),
                 () -> QuestionSituation.probesIn(transcript),

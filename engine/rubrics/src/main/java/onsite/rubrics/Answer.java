@@ -101,7 +101,7 @@ public record Answer(
         if (rubric.isAboutCode(question)) {
             return List.of(code);
         }
-        boolean gradesCode = rubric.criteria().stream().anyMatch(Rubric.Criterion::ofCode);
+        boolean gradesCode = rubric.criteria().stream().anyMatch(Rubric.Criterion::code);
         return gradesCode && question.equals(Rubric.RedFlag.STEERING)
                 ? Stream.concat(words().stream(), Stream.of(code)).toList()
                 : words();

@@ -24,9 +24,9 @@ public record Assessment(
     private static final Set<AnswerType> CONVERSATIONAL =
             Set.of(AnswerType.STORY, AnswerType.PROJECT, AnswerType.ANSWER);
 
-    /// Applies today's rules to the questions that the reader answered.
+    /// Applies the rubric to the questions that the reader answered.
     public Assessment(Answer answer, Map<String, Finding> findings, Level level) {
-        this(answer, findings, level, Rubrics.answeredBy(answer.type(), findings), Optional.empty());
+        this(answer, findings, level, Rubrics.of(answer.type()).askedIn(findings), Optional.empty());
     }
 
     public Finding finding(String question) {

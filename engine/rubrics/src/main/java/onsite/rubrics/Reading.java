@@ -18,7 +18,7 @@ import onsite.rubrics.Reader.Delivery;
 ///
 /// @param confirmed whether the candidate has confirmed that an app passed their words on unchanged
 /// @param vote stored, so that it survives a change of the rubrics; empty unless the status is [Status#VOTED]
-/// @param tally empty without a vote, and in readings from before format 227 until they are [#tallied]
+/// @param tally empty without a vote
 /// @param waivedAt when the candidate gave up the follow-up questions, to see strong answers
 public record Reading(
         Level level,
@@ -289,11 +289,8 @@ public record Reading(
                 : open;
     }
 
-    /// Adds a tally with today's rubrics, if it has a vote and no tally yet.
-    public Reading tallied() {
-        if (vote.isEmpty() || tally.isPresent()) {
-            return this;
-        }
+    private Reading tallied() {
+
         return new Reading(
                 level, parts, attempt, confirmed, vote, Optional.of(Tally.of(assessments(), fits())), waivedAt);
     }

@@ -11,12 +11,12 @@ import onsite.exercise.interview.Level;
 ///
 /// @param deeper follow-up questions that fit any claim, for the second and third level
 public record Rubric(String name, List<Criterion> criteria, List<RedFlag> flags, List<String> deeper) {
-    /// The criterion of stories and projects that nobody was asked about up to data format 227.
+    /// The criterion of stories and projects that only counts if the reader answered it.
     static final String SIZE = "size";
 
     /// @param needed the lowest level at which a yes needs it; empty if only a strong yes does
     /// @param scope whether missing it lowers the level that the answer fits, instead of the vote
-    /// @param code see [#ofCode]; empty in the rubrics that were stored up to data format 227
+    /// @param code whether it's about the code, and quotes that. Only a model answers it
     /// @param asks the question for the reader
     /// @param probe the question for a candidate who hasn't covered it
     /// @param followUp the question after the round, usually the same; `{note}` stands for the answer's note
@@ -26,15 +26,11 @@ public record Rubric(String name, List<Criterion> criteria, List<RedFlag> flags,
             String name,
             Optional<Level> needed,
             boolean scope,
-            Optional<Boolean> code,
+            boolean code,
             String asks,
             String probe,
             String followUp,
             String missed) {
-        /// Whether it's about the code, and quotes that. Only a model answers it.
-        public boolean ofCode() {
-            return code.orElse(false);
-        }
 
         public boolean isNeededAt(Level level) {
             return needed.filter(from -> from.compareTo(level) <= 0).isPresent();
@@ -64,20 +60,19 @@ public record Rubric(String name, List<Criterion> criteria, List<RedFlag> flags,
     }
 
     public boolean isAboutCode(String question) {
-        return criterion(question).filter(Criterion::ofCode).isPresent();
+        return criterion(question).filter(Criterion::code).isPresent();
     }
 
     /// The criteria that an interviewer asks about during the round.
     List<Criterion> spoken() {
-        return criteria.stream().filter(each -> !each.ofCode()).toList();
+        return criteria.stream().filter(each -> !each.code()).toList();
     }
 
-    /// Leaves out [#SIZE] and the criteria about the code unless the reader answered them, so that they can't count
-    /// against an earlier reading or a friend's.
+    /// Leaves out [#SIZE] and the criteria about the code unless the reader answered them.
     Rubric askedIn(Map<String, Finding> findings) {
         List<Criterion> asked = criteria.stream()
                 .filter(each -> findings.containsKey(each.id())
-                        || !(each.ofCode() || each.id().equals(SIZE)))
+                        || !(each.code() || each.id().equals(SIZE)))
                 .toList();
         return new Rubric(name, asked, flags, deeper);
     }

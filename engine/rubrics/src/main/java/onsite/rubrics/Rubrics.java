@@ -3,7 +3,6 @@ package onsite.rubrics;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import onsite.exercise.interview.Level;
 import onsite.rubrics.Rubric.Criterion;
@@ -15,26 +14,11 @@ public final class Rubrics {
     private static final Map<String, String> PRINCIPLES =
             Resources.textsByKey(Resources.yaml("rubrics/principles.yaml"));
     private static final Map<AnswerType, Rubric> LOADED = new ConcurrentHashMap<>();
-    private static final Map<AnswerType, Rubric> EARLIER = new ConcurrentHashMap<>();
 
     private Rubrics() {}
 
     static Rubric of(AnswerType type) {
-        return LOADED.computeIfAbsent(
-                type,
-                _ -> read(
-                        type,
-                        entry ->
-                                Resources.yaml("rubrics/" + entry.get("include").asText() + ".yaml")));
-    }
-
-    /// The rubric that a reader answered. Up to data format 226, nobody asked about the stakes of a story or a
-    /// project, so they can't be missing from such a reading.
-    static Rubric answeredBy(AnswerType type, Map<String, Finding> findings) {
-        boolean isEarlier = findings.containsKey("org") && !findings.containsKey("stakes");
-        Rubric rubric =
-                isEarlier ? EARLIER.computeIfAbsent(type, _ -> read(type, entry -> entry.path("earlier"))) : of(type);
-        return rubric.askedIn(findings);
+        return LOADED.computeIfAbsent(type, _ -> read(type));
     }
 
     /// What somebody does in a story that shows a value, in the past tense and without a subject.
@@ -45,15 +29,17 @@ public final class Rubrics {
         return PRINCIPLES.getOrDefault(theme, "did something specific that shows “" + label + "”");
     }
 
-    /// @param included the criteria that an "include" entry stands for
-    private static Rubric read(AnswerType type, UnaryOperator<JsonNode> included) {
+    private static Rubric read(AnswerType type) {
         JsonNode file = Resources.yaml("rubrics/" + type.id() + ".yaml");
         return new Rubric(
                 file.required("name").asText(),
                 file.required("criteria")
                         .valueStream()
-                        .flatMap(entry ->
-                                entry.has("include") ? included.apply(entry).valueStream() : Stream.of(entry))
+                        .flatMap(entry -> entry.has("include")
+                                ? Resources.yaml("rubrics/"
+                                                + entry.get("include").asText() + ".yaml")
+                                        .valueStream()
+                                : Stream.of(entry))
                         .map(Rubrics::criterion)
                         .toList(),
                 Resources.texts(file.required("flags")).stream()
@@ -68,7 +54,7 @@ public final class Rubrics {
                 node.required("name").asText(),
                 node.optional("needed").map(level -> Level.of(level.asText()).orElseThrow()),
                 node.path("scope").asBoolean(),
-                node.optional("code").map(JsonNode::asBoolean),
+                node.path("code").asBoolean(),
                 node.required("asks").asText(),
                 node.required("probe").asText(),
                 node.path("followUp").asText(node.required("probe").asText()),

@@ -23,7 +23,7 @@ public record Tally(Map<AnswerType, Rubric> rubrics, List<Grade> votes, Level fi
     static Tally of(List<Assessment> assessments, Level fits) {
         Map<AnswerType, Rubric> rubrics = new HashMap<>();
         for (Assessment each : assessments) {
-            // In a reading that spans an upgrade, only some answers were asked about their size.
+            // The reader may have answered this criterion for only some answers.
             rubrics.merge(
                     each.answer().type(),
                     each.rubric(),

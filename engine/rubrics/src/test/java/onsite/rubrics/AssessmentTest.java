@@ -154,19 +154,6 @@ class AssessmentTest {
     }
 
     @Test
-    void aReadingFromBeforeTheseQuestionsKeepsItsVoteAndItsLevel() {
-        var findings = new HashMap<>(allBut(STORY));
-        findings.put("team", findings.remove("ownership"));
-        findings.remove("stakes");
-        findings.remove("difficulty");
-        findings.remove("size");
-        assertThat(new Assessment(STORY, findings, Level.SENIOR).vote()).isEqualTo(Grade.STRONG_YES);
-
-        findings.put("team", Finding.NO);
-        assertThat(new Assessment(STORY, findings, Level.SENIOR).fits()).isEqualTo(Level.MID);
-    }
-
-    @Test
     void coachingQuotesOnlyWhatTheCandidateSaid() {
         var findings = new HashMap<>(allBut(STORY, "lesson"));
         findings.put("stakes", new Finding(false, "prices went stale", ""));

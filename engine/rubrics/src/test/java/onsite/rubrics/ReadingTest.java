@@ -295,7 +295,7 @@ class ReadingTest {
         assertThat(today.tally().orElseThrow().fits()).isEqualTo(Level.MID);
         assertThat(stored.fits()).isEqualTo(Level.SENIOR);
         assertThat(stored.assessments().getFirst().counted()).isEqualTo(earlier.criteria());
-        assertThat(stored.confirm().withoutSpoken().tallied()).isEqualTo(stored);
+        assertThat(stored.confirm().withoutSpoken()).isEqualTo(stored);
     }
 
     @Test

@@ -37,7 +37,7 @@ public record DrawingRule(Check check, String of, Optional<Integer> seconds) {
 
     /// @param design after `CallsByRequestType.split`
     /// @return a clause that describes the risk
-    Optional<String> find(Architecture design) {
+    public Optional<String> find(Architecture design) {
         OfferedLoad load = OfferedLoad.of(design, of);
         return load.callersFirst().stream()
                 .filter(part -> load.rate(part.name()) > 0)

@@ -11,7 +11,7 @@ import onsite.systemdesign.session.DesignEvent;
 
 /// Multiple-choice questions about how the design works, and the candidate's answers.
 ///
-/// They're practice. Only in interviews that predate readers do they decide whether the design counts.
+/// They're practice, and decide nothing.
 public final class WalkthroughQuiz {
     /// An extra choice that every question offers.
     public static final String UNSURE = "I'm not sure";
@@ -77,19 +77,5 @@ public final class WalkthroughQuiz {
 
     public int right() {
         return (int) answers.values().stream().filter(Answer::isRight).count();
-    }
-
-    /// Returns the pass mark: two thirds. With six questions of four choices, guessing passes once in 27 times.
-    public int needed() {
-        return Math.ceilDiv(2 * size(), 3);
-    }
-
-    /// Whether enough answers were correct for the design to count.
-    public boolean isPassed() {
-        return right() >= needed();
-    }
-
-    public boolean isStrong() {
-        return right() >= size() - 1;
     }
 }

@@ -24,7 +24,6 @@ import onsite.interviewer.Utterance;
 import onsite.localmodels.models.ModelStore;
 import onsite.localmodels.questions.QuestionMatcher;
 import onsite.rubrics.Turn;
-import onsite.systemdesign.compat.MatchedMessage;
 import onsite.systemdesign.conversation.DesignMessage;
 import onsite.systemdesign.conversation.DesignPolicy;
 import onsite.systemdesign.conversation.DesignTurns;
@@ -60,18 +59,7 @@ public final class Candidate {
     public Candidate(DesignInterview interview, String numbers) {
         this.interview = interview;
         does(new DesignEvent.Begin(
-                interview.slug().text(),
-                Optional.of(Level.SENIOR),
-                numbers,
-                "",
-                true,
-                List.of(),
-                "",
-                "",
-                "",
-                true,
-                false,
-                false));
+                interview.slug().text(), Optional.of(Level.SENIOR), numbers, "", true, "", "", "", true));
     }
 
     /// With a senior's own numbers, and the budget that they get.
@@ -79,30 +67,8 @@ public final class Candidate {
         this(design, USUAL_SCALES.computeIfAbsent(design, _ -> ScaleRandomizer.text(usual(interview(design)))));
     }
 
-    /// In an interview without a reader, whose multiple-choice questions count.
-    Candidate withWalkthrough(int seed) {
-        var first = (DesignEvent.Begin) acts.removeFirst().event();
-        List<String> questions = interview.walkthrough().stream()
-                .map(WalkthroughQuiz.Question::id)
-                .toList();
-        return does(new DesignEvent.Begin(
-                first.design(),
-                first.level(),
-                first.numbers(),
-                String.valueOf(seed),
-                true,
-                questions,
-                "",
-                "",
-                "",
-                false,
-                false,
-                false));
-    }
-
     Candidate chooses(boolean right) {
-        WalkthroughQuiz.Question open =
-                now().walkthrough().open().or(now().practice()::open).orElseThrow();
+        WalkthroughQuiz.Question open = now().practice().open().orElseThrow();
         String text = right ? open.right() : open.wrong().getFirst().say();
         return does(new DesignEvent.Choose(open.id(), text, right));
     }
@@ -166,16 +132,10 @@ public final class Candidate {
         Optional<EstimateListener.Heard> heard = new EstimateListener(now()).hear(CandidateMessage.of(text));
         heard.ifPresent(it -> {
             does(new DesignEvent.Talk(text, true, List.of(), it.reply(), ""));
-            it.estimates().forEach(each -> does(new DesignEvent.Dictate(each.id(), each.calculation())));
+            it.estimates().forEach(each -> does(new DesignEvent.Observe(each)));
+            does(new DesignEvent.Accept());
         });
         return heard.map(it -> it.reply().words()).orElse("");
-    }
-
-    /// A message of an earlier version.
-    public static DesignEvent.Say matched(
-            String text, Optional<MatchedMessage.Purpose> intent, List<String> maybe, String reply) {
-        return new DesignEvent.Say(
-                new MatchedMessage(text, List.of(), maybe, reply, intent, "", false, false, List.of(), "", ""));
     }
 
     /// Says something to an interviewer whose model replies with this JSON, in which `'` stands for `"`.
@@ -205,14 +165,6 @@ public final class Candidate {
         asks(String.join(
                 " ", interview.facts().stream().map(HiddenRequirement::id).toList()));
         now().sheet().grades().forEach(grade -> estimates(grade.estimate().id(), grade.calculation()));
-        return this;
-    }
-
-    /// Moves on to the drawing, however often the interviewer asks for another look.
-    public Candidate insists() {
-        while (now().step().compareTo(DesignPhase.DESIGN) < 0) {
-            goes(DesignPhase.DESIGN);
-        }
         return this;
     }
 
@@ -286,12 +238,5 @@ public final class Candidate {
 
     public String heard() {
         return now().lines().getLast().words();
-    }
-
-    /// Under today's rules.
-    public Candidate conversing() {
-        var first = (DesignEvent.Begin) acts.removeFirst().event();
-        return does(new DesignEvent.Begin(
-                first.design(), first.level(), first.numbers(), "", true, List.of(), "", "", "", true, true, true));
     }
 }

@@ -146,7 +146,7 @@ class DesignInterviewCatalogTest {
                 .next();
         Candidate candidate = new Candidate(interview, "").prepares();
 
-        assertThat(candidate.now().sheet().didGroundwork()).isTrue();
+        assertThat(candidate.now().sheet().groundwork().isDone()).isTrue();
         assertThat(candidate.ends().points()).isEqualTo(2);
     }
 }

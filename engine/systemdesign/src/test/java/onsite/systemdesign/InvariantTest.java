@@ -42,7 +42,6 @@ class InvariantTest {
             """;
 
     private final Candidate candidate = new Candidate("payment-processing", "")
-            .conversing()
             .prepares()
             .draws(LAZY)
             .does(new DesignEvent.Note(
@@ -139,16 +138,8 @@ class InvariantTest {
         assertThat(read("").vote()).contains(vote);
     }
 
-    @Test
-    void anOlderInterviewHasNoInvariants() {
-        Candidate older = new Candidate("payment-processing", "").draws(LAZY).goes(DesignPhase.WRAP_UP);
-        assertThat(older.heard()).isEqualTo(DesignInterviewer.WRAP_UP);
-        assertThat(DesignAnswers.of(older.now())).hasSize(4);
-    }
-
     private static List<String> risks(DesignInterview interview, String drawing) {
-        DesignSession now =
-                new Candidate(interview, "").conversing().draws(drawing).now();
+        DesignSession now = new Candidate(interview, "").draws(drawing).now();
         return now.invariants().stream()
                 .flatMap(each -> each.risk(now).stream())
                 .toList();
@@ -185,7 +176,6 @@ class InvariantTest {
                 .replace(sound, unsound.replace("}, {", "}\n      - {"))
                 .replace("[log]", "[{to: log, key: true}]");
         DesignSession now = new Candidate(interview, "")
-                .conversing()
                 .draws(drawing)
                 .goes(DesignPhase.WRAP_UP)
                 .skips(interview.notes().invariants().size())

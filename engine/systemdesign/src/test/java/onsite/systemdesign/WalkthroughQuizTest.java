@@ -2,11 +2,11 @@ package onsite.systemdesign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import onsite.exercise.interview.Grade;
 import onsite.systemdesign.WalkthroughQuiz.Question;
-import onsite.systemdesign.grading.DesignScorecard;
 import onsite.systemdesign.session.DesignEvent;
 import onsite.systemdesign.session.DesignPhase;
 import onsite.systemdesign.session.DesignSession;
@@ -23,35 +23,8 @@ class WalkthroughQuizTest {
               db: {kind: database, machines: 8}
             """;
 
-    private static Candidate drawn() {
-        Candidate candidate = new Candidate("url-shortener").withWalkthrough(1).prepares();
-        DesignSession now = candidate.now();
-        return candidate
-                .draws(ReferenceDesign.of(now.interview(), now.scale()).text())
-                .goes(DesignPhase.DEEP_DIVE);
-    }
-
-    private static DesignScorecard withRight(int right) {
-        Candidate candidate = drawn();
-        IntStream.range(0, 6).forEach(i -> candidate.chooses(i < right));
-        return candidate.runsFaults().at(40).ends();
-    }
-
     @Test
-    void theSameDrawingOnlyCountsForSomebodyWhoKnowsHowItWorks() {
-        DesignScorecard guessed = withRight(3);
-        assertThat(guessed.points()).isEqualTo(3);
-        assertThat(guessed.headline()).containsExactly("You drew the parts, but couldn't explain how they work.");
-
-        DesignScorecard shaky = withRight(4);
-        assertThat(shaky.points()).isGreaterThanOrEqualTo(18);
-        assertThat(shaky.vote()).contains(Grade.YES);
-        assertThat(shaky.withheld()).contains("at most one wrong answer");
-        assertThat(withRight(5).vote()).contains(Grade.STRONG_YES);
-    }
-
-    @Test
-    void withAReaderTheyAreOutOfTheWayAndDecideNothing() {
+    void theyAreOutOfTheWayAndDecideNothing() {
         Candidate candidate = new Candidate("url-shortener").prepares();
         DesignSession now = candidate.now();
         candidate.draws(ReferenceDesign.of(now.interview(), now.scale()).text()).goes(DesignPhase.DEEP_DIVE);
@@ -63,28 +36,21 @@ class WalkthroughQuizTest {
     }
 
     @Test
-    void skippingTheQuestionsDoesNotGetAroundThem() {
-        Candidate candidate = drawn().does(new DesignEvent.Next());
-        assertThat(candidate.now().current()).isEmpty();
-        DesignScorecard marks = candidate.goes(DesignPhase.WRAP_UP).ends();
-        assertThat(marks.points()).isEqualTo(3);
-        assertThat(marks.headline()).containsExactly("You ended before explaining how your design works.");
-    }
+    void anAnswerCannotBeTakenBack() {
+        Candidate candidate = new Candidate("url-shortener").chooses(false);
+        String id = candidate.now().practice().answers().getFirst().question().id();
 
-    @Test
-    void aWrongAnswerHearsWhatGoesWrongAndCannotBeTakenBack() {
-        Candidate candidate = drawn().chooses(false);
-        assertThat(candidate.now().lines()).anyMatch(line -> line.words().startsWith("A click only has the code"));
-        candidate.does(new DesignEvent.Choose("shard", "x", true));
-        assertThat(candidate.now().walkthrough().right()).isZero();
+        candidate.does(new DesignEvent.Choose(id, "x", true));
+
+        assertThat(candidate.now().practice().right()).isZero();
     }
 
     @Test
     void theRightAnswerMayStandAnywhere() {
         Question first = Candidate.interview("url-shortener").walkthrough().getFirst();
         assertThat(IntStream.range(0, 40)
-                        .mapToObj(seed -> new Candidate("url-shortener", "").withWalkthrough(seed * 7919))
-                        .map(it -> it.now().walkthrough().choices(first).indexOf(first.right())))
+                        .mapToObj(seed -> new WalkthroughQuiz(List.of(first), seed * 7919L))
+                        .map(it -> it.choices(first).indexOf(first.right())))
                 .contains(0, 1, 2, 3);
     }
 

@@ -14,7 +14,6 @@ import onsite.career.negotiation.NegotiationMove.Kind;
 import onsite.career.negotiation.NegotiationSetup;
 import onsite.career.negotiation.PayComponent;
 import onsite.career.offer.Money;
-import onsite.career.typed.LegacyNumberParser;
 import onsite.exercise.KebabCaseEnum;
 
 /// The fields of the form that makes a move, and their way into a stored event and back.
@@ -101,11 +100,7 @@ final class MoveForm {
                 : RequestedAmount.read(said.amount(), kind.part(), currency)
                         .found()
                         .map(wanted -> new NegotiationMove(kind, wanted.low(), wanted.top()))
-                        .orElseGet(() -> new NegotiationMove(
-                                kind,
-                                LegacyNumberParser.money(said.amount())
-                                        .map(Money::of)
-                                        .orElse(Money.ZERO)));
+                        .orElseGet(() -> new NegotiationMove(kind, Money.ZERO));
         return move.inWords(said.words().orElse(""));
     }
 

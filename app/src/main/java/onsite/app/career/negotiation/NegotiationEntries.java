@@ -5,8 +5,8 @@ import onsite.app.platform.store.JournalEntryKind.Trait;
 /// The kind of journal entry that holds a practice call.
 
 public final class NegotiationEntries {
-    public static final JournalEntryKind<JournalEntryKind.Fields> KIND =
-            JournalEntryKind.of("negotiation", JournalEntryKind.Fields.class, Trait.COUNTED_BY_ID);
+    public static final JournalEntryKind<NegotiationEvent> KIND =
+            JournalEntryKind.of("negotiation", NegotiationEvent.class, Trait.COUNTED_BY_ID);
 
     private NegotiationEntries() {}
 }

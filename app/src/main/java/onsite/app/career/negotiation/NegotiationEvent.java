@@ -4,8 +4,8 @@ import java.util.Map;
 import java.util.Optional;
 import onsite.career.negotiation.NegotiationMove;
 
-/// A stored event of a practice negotiation. The names of the components are part of the data format.
-sealed interface NegotiationEvent {
+/// A stored event of a practice negotiation. The names of the records and their components are part of the data format.
+public sealed interface NegotiationEvent {
     /// @param offer the fields of a [NegotiationOfferForm]
     record Begin(String seed, Map<String, String> offer) implements NegotiationEvent {}
 

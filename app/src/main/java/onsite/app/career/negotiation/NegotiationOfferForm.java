@@ -2,9 +2,7 @@ package onsite.app.career.negotiation;
 
 import io.javalin.http.Context;
 import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.util.Currency;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,7 +21,6 @@ import onsite.career.offer.GrantRenewal;
 import onsite.career.offer.Money;
 import onsite.career.offer.MoneyFormat;
 import onsite.career.typed.InputParser;
-import onsite.career.typed.LegacyNumberParser;
 import onsite.career.typed.ParseResult;
 import onsite.career.typed.ParsedAmount;
 import onsite.career.typed.ParsedBonus;
@@ -60,22 +57,14 @@ public final class NegotiationOfferForm extends Form {
     /// An amount parser from [InputParser].
     interface Reader extends BiFunction<String, Optional<Currency>, ParseResult<ParsedAmount>> {}
 
-    private final boolean isStored;
-
-    private NegotiationOfferForm(Map<String, String> fields, boolean isStored) {
+    NegotiationOfferForm(Map<String, String> fields) {
         super(fields);
-        this.isStored = isStored;
     }
 
     /// @param more fields besides those of the offer
     static NegotiationOfferForm sent(Context context, List<String> more) {
         List<String> names = Stream.concat(FIELDS.stream(), more.stream()).toList();
-        return new NegotiationOfferForm(FormParams.typed(context, names, CHARACTERS_MAX), false);
-    }
-
-    /// Parses leniently, so that values stored by an older version keep their meaning.
-    static NegotiationOfferForm stored(Map<String, String> fields) {
-        return new NegotiationOfferForm(fields, true);
+        return new NegotiationOfferForm(FormParams.typed(context, names, CHARACTERS_MAX));
     }
 
     static NegotiationOfferForm of(NegotiationSetup setup) {
@@ -86,7 +75,7 @@ public final class NegotiationOfferForm extends Form {
             fields.put("rival-average", plain(rival.average()));
         });
         setup.current().ifPresent(pay -> fields.put("current", plain(pay)));
-        return new NegotiationOfferForm(fields, false);
+        return new NegotiationOfferForm(fields);
     }
 
     /// The fields that state an offer, for a link to the practice call or to the email. Mutable, and sorted by name.
@@ -137,19 +126,6 @@ public final class NegotiationOfferForm extends Form {
         return MoneyFormat.plain(percent) + (percent.signum() > 0 ? "%" : "");
     }
 
-    /// The fields to store with a new call. They always have the vesting period; see [#isEarlierCall].
-    Map<String, String> toStore() {
-        Map<String, String> fields = new HashMap<>(values());
-        fields.putIfAbsent("stock-years", String.valueOf(OfferTerms.YEARS));
-        return fields;
-    }
-
-    /// A call from before format 228 has no vesting period, and keeps its rules: a fixed bonus becomes a percentage
-    /// of the base, and suggested amounts have no cap.
-    private boolean isEarlierCall() {
-        return isStored && !has("stock-years");
-    }
-
     /// Whether any field about vesting or other pay has a value, so that their section must be expanded.
     public boolean hasMoreTerms() {
         return Stream.of("stock-years", "first-year", "four-years", "renews", "sign-on-2", "other")
@@ -160,22 +136,20 @@ public final class NegotiationOfferForm extends Form {
     Optional<NegotiationSetup> setup(long seed) {
         require("company", "Enter the name of the company.");
         require("base", "Enter the base salary per year, such as 180K.");
-        if (!isStored) {
-            read("currency", InputParser::currency);
-        }
+        read("currency", InputParser::currency);
         Money base = amount("base", InputParser::salary).orElse(Money.ZERO);
         var terms = new OfferTerms(
                 base,
-                bonusPercent(base),
+                bonusPercent(),
                 amount("stock", InputParser::largeSum).orElse(Money.ZERO),
                 amount("sign-on", InputParser::largeSum).orElse(Money.ZERO),
-                isEarlierCall() ? FixedTerms.USUAL : fixedTerms());
+                fixedTerms());
         Optional<Rival> rival = rival();
         Optional<Money> current = amount("current", InputParser::salary);
         return hasComplaints()
                 ? Optional.empty()
-                : Optional.of(new NegotiationSetup(
-                        value("company"), recruiter(), currency(), terms, rival, current, seed, !isEarlierCall()));
+                : Optional.of(
+                        new NegotiationSetup(value("company"), recruiter(), currency(), terms, rival, current, seed));
     }
 
     private FixedTerms fixedTerms() {
@@ -239,11 +213,7 @@ public final class NegotiationOfferForm extends Form {
     }
 
     private Optional<ParsedBonus> bonus() {
-        return read(
-                "bonus",
-                text -> orOld(
-                        InputParser.bonus(text, Optional.of(currency())),
-                        LegacyNumberParser.number(text).map(ParsedBonus.Percent::new)));
+        return read("bonus", text -> InputParser.bonus(text, Optional.of(currency())));
     }
 
     /// Empty if the bonus is a percentage.
@@ -253,29 +223,13 @@ public final class NegotiationOfferForm extends Form {
                 : Optional.empty();
     }
 
-    private BigDecimal bonusPercent(Money base) {
-        if (bonus().orElse(null) instanceof ParsedBonus.Percent each) {
-            return each.percent();
-        }
-        if (base.cents() <= 0 || !isEarlierCall()) {
-            return BigDecimal.ZERO;
-        }
-        return fixedBonus()
-                .map(fixed -> fixed.amount().movePointRight(2).divide(base.amount(), 2, RoundingMode.HALF_UP))
-                .orElse(BigDecimal.ZERO);
+    private BigDecimal bonusPercent() {
+        return bonus().orElse(null) instanceof ParsedBonus.Percent each ? each.percent() : BigDecimal.ZERO;
     }
 
     /// Empty if the field is blank or invalid.
     Optional<Money> amount(String field, Reader reader) {
-        return read(
-                field,
-                text -> orOld(
-                        money(reader.apply(text, Optional.of(currency())), currency()),
-                        LegacyNumberParser.money(text).map(Money::of)));
-    }
-
-    private <T> ParseResult<T> orOld(ParseResult<T> reading, Optional<T> old) {
-        return isStored ? reading.found().or(() -> old).map(ParseResult::of).orElse(reading) : reading;
+        return read(field, text -> money(reader.apply(text, Optional.of(currency())), currency()));
     }
 
     /// Up to a billion, in the offer's currency.

@@ -13,9 +13,7 @@ import onsite.app.platform.context.UserContext;
 import onsite.app.platform.modelclient.LanguageModelClient;
 import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.rounds.VoteGuessView;
-import onsite.app.platform.session.EventCodec;
 import onsite.app.platform.session.SessionEventLog;
-import onsite.app.platform.session.SessionEventLog.StoredEvent;
 import onsite.app.platform.store.SubmissionId;
 import onsite.app.platform.web.Form;
 import onsite.app.platform.web.FormParams;
@@ -35,23 +33,22 @@ import onsite.exercise.KebabCaseEnum;
 public record NegotiationPages(AppContext app) implements Routes {
     private static final int PAST = 10;
     private static final int SEEDS = 1_000_000;
-    private static final EventCodec<NegotiationEvent> CODEC = EventCodec.of(NegotiationEvent.class, "");
 
     /// A stored session, and the negotiation replayed from it.
-    private record Stored(SessionEventLog.StoredSession row, Negotiation practice) {
+    private record Stored(SessionEventLog.StoredSession<NegotiationEvent> row, Negotiation practice) {
         String id() {
             return row.id().text();
         }
 
         Optional<NegotiatedRaiseGuess> guess() {
-            return CODEC.read(row).getLast().event() instanceof NegotiationEvent.Guess last
+            return row.events().getLast().event() instanceof NegotiationEvent.Guess last
                     ? Optional.of(last.guess())
                     : Optional.empty();
         }
 
         /// See [OwnWords#allowed].
         String allowed() {
-            return CODEC.read(row).reversed().stream()
+            return row.events().reversed().stream()
                     .flatMap(each -> each.event() instanceof NegotiationEvent.Say said
                             ? said.allowed().stream()
                             : Stream.<String>empty())
@@ -141,16 +138,16 @@ public record NegotiationPages(AppContext app) implements Routes {
 
     private void begin(UserContext user, Context context, NegotiationOfferForm offer) {
         String seed = String.valueOf(app.random().nextInt(SEEDS));
-        open(user, context, List.of(event(new NegotiationEvent.Begin(seed, offer.toStore()))));
+        open(user, context, List.of(event(new NegotiationEvent.Begin(seed, offer.values()))));
     }
 
-    private StoredEvent event(NegotiationEvent event) {
-        return new StoredEvent(CODEC.write(event), app.now());
+    private TimedEvent<NegotiationEvent> event(NegotiationEvent event) {
+        return new TimedEvent<>(event, app.now());
     }
 
-    private void open(UserContext user, Context context, List<StoredEvent> events) {
+    private void open(UserContext user, Context context, List<TimedEvent<NegotiationEvent>> events) {
         SubmissionId id = app.newId();
-        log(user).begin(new SessionEventLog.StoredSession(id, events));
+        log(user).begin(new SessionEventLog.StoredSession<>(id, events));
         context.redirect("/negotiation/" + id.text() + "#latest", HttpStatus.SEE_OTHER);
     }
 
@@ -258,7 +255,7 @@ public record NegotiationPages(AppContext app) implements Routes {
     }
 
     private void replay(UserContext user, Context context) {
-        List<StoredEvent> events = find(user, context).row().events();
+        List<TimedEvent<NegotiationEvent>> events = find(user, context).row().events();
         int moves = FormParams.integer(context, "move");
         if (moves < 0 || moves >= events.size()) {
             throw Refusals.invalid("No such move", "This negotiation doesn't have that many moves.");
@@ -267,7 +264,7 @@ public record NegotiationPages(AppContext app) implements Routes {
                 user,
                 context,
                 events.subList(0, moves + 1).stream()
-                        .map(each -> new StoredEvent(each.fields(), app.now()))
+                        .map(each -> new TimedEvent<>(each.event(), app.now()))
                         .toList());
     }
 
@@ -279,13 +276,13 @@ public record NegotiationPages(AppContext app) implements Routes {
     }
 
     /// Empty if the row is damaged.
-    private static Optional<Stored> restored(SessionEventLog.StoredSession row) {
-        return CODEC.read(row.events().getFirst().fields())
+    private static Optional<Stored> restored(SessionEventLog.StoredSession<NegotiationEvent> row) {
+        return Optional.of(row.events().getFirst().event())
                 .flatMap(first -> first instanceof NegotiationEvent.Begin begin
                                 && begin.seed().matches("\\d{1,9}")
-                        ? NegotiationOfferForm.stored(begin.offer()).setup(Long.parseLong(begin.seed()))
+                        ? new NegotiationOfferForm(begin.offer()).setup(Long.parseLong(begin.seed()))
                         : Optional.empty())
-                .map(setup -> new Stored(row, Negotiation.replay(setup, moves(CODEC.read(row), setup.currency()))));
+                .map(setup -> new Stored(row, Negotiation.replay(setup, moves(row.events(), setup.currency()))));
     }
 
     private static List<NegotiationMove> moves(List<TimedEvent<NegotiationEvent>> events, Currency currency) {
@@ -296,7 +293,7 @@ public record NegotiationPages(AppContext app) implements Routes {
                 .toList();
     }
 
-    private static SessionEventLog log(UserContext user) {
-        return new SessionEventLog(user.journal(), NegotiationEntries.KIND);
+    private static SessionEventLog<NegotiationEvent> log(UserContext user) {
+        return new SessionEventLog<>(user.journal(), NegotiationEntries.KIND);
     }
 }

@@ -26,7 +26,7 @@ public record NegotiationResultView(
         String id, Negotiation practice, NegotiationDebrief analysis, Optional<NegotiatedRaiseGuess> guess) {
     private static final int BOXES = 4;
 
-    /// The example offers, which a call that an earlier version stored may cite.
+    /// The example offers, which no real email may cite.
     private static final List<Rival> EXAMPLE_RIVALS = List.of(
             new Rival("Amazon", Money.of(335_000)),
             new Rival("Google", Money.of(298_500)),

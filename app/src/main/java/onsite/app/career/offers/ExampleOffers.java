@@ -1,6 +1,5 @@
 package onsite.app.career.offers;
 
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -13,10 +12,9 @@ import java.util.function.Function;
 public final class ExampleOffers {
     public static final String MARK = "(example)";
 
-    /// As earlier versions stored them, without the mark. Changing one makes its stored copies count as real.
-    private static final List<Map<String, String>> UNMARKED = List.of(
+    private static final List<Map<String, String>> ALL = List.of(
             Map.of(
-                    "company", "Amazon",
+                    "company", "Amazon " + MARK,
                     "level", "L6",
                     "base", "175K",
                     "bonus", "20",
@@ -24,7 +22,7 @@ public final class ExampleOffers {
                     "schedule", "5/15/40/40",
                     "cliff", "12"),
             Map.of(
-                    "company", "Google",
+                    "company", "Google " + MARK,
                     "level", "L5",
                     "base", "180K",
                     "bonus", "20",
@@ -33,7 +31,7 @@ public final class ExampleOffers {
                     "schedule", "25/25/25/25",
                     "frequency", "monthly"),
             Map.of(
-                    "company", "Fernhill",
+                    "company", "Fernhill " + MARK,
                     "base", "150K",
                     "options", "100,000",
                     "strike", "5",
@@ -46,20 +44,7 @@ public final class ExampleOffers {
     private ExampleOffers() {}
 
     static List<Map<String, String>> all() {
-        return UNMARKED.stream().map(ExampleOffers::marked).toList();
-    }
-
-    /// The fields of a stored offer, with the mark added if they're those of an unchanged example.
-    public static Map<String, String> marked(Map<String, String> stored) {
-        Map<String, String> terms = new HashMap<>(stored);
-        terms.remove("frequency", "quarterly"); // saving the form adds this default
-        terms.remove("renews");
-        if (!UNMARKED.contains(terms)) {
-            return stored;
-        }
-        Map<String, String> fields = new HashMap<>(stored);
-        fields.put("company", stored.get("company") + " " + MARK);
-        return fields;
+        return ALL;
     }
 
     static boolean isExample(String company) {
@@ -67,7 +52,7 @@ public final class ExampleOffers {
     }
 
     static boolean isExample(Map<String, String> stored) {
-        return isExample(marked(stored).getOrDefault("company", ""));
+        return isExample(stored.getOrDefault("company", ""));
     }
 
     /// The real offers, or the examples if there's nothing else.

@@ -116,7 +116,7 @@ public final class OfferForm extends Form {
     }
 
     static OfferForm stored(Map<String, String> fields) {
-        return new OfferForm(ExampleOffers.marked(fields));
+        return new OfferForm(fields);
     }
 
     private static List<String> fields(String file) {
@@ -136,11 +136,9 @@ public final class OfferForm extends Form {
         return fields(OPTIONS).stream().anyMatch(this::has);
     }
 
-    /// Parses a saved offer. If an older version accepted input that's now considered ambiguous, the offer keeps
-    /// its meaning, and the form has errors.
+    /// Empty if the fields describe no offer.
     Optional<Offer> saved() {
-        return offer.or(() ->
-                OfferFile.read(yaml(), new OfferValueParser(yaml(), OfferValueParser.Source.OLD_FORM), (_, _) -> {}));
+        return offer;
     }
 
     /// The first validation error, if any.

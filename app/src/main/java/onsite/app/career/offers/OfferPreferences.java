@@ -15,7 +15,6 @@ import onsite.career.offer.Money;
 import onsite.career.offer.MoneyFormat;
 import onsite.career.offer.Offer;
 import onsite.career.typed.InputParser;
-import onsite.career.typed.LegacyNumberParser;
 
 /// The candidate's offer preferences: criterion weights, exchange rates, and their private goal and minimum.
 final class OfferPreferences {
@@ -31,8 +30,7 @@ final class OfferPreferences {
             return InputParser.yearly(text, Optional.of(usual))
                     .found()
                     .map(amount ->
-                            new Sum(Money.of(amount.number()), amount.currency().orElse(usual)))
-                    .or(() -> LegacyNumberParser.money(text).map(number -> new Sum(Money.of(number), usual)));
+                            new Sum(Money.of(amount.number()), amount.currency().orElse(usual)));
         }
 
         String words() {

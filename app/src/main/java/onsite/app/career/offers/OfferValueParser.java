@@ -7,10 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import onsite.career.offer.Money;
 import onsite.career.typed.InputParser;
-import onsite.career.typed.LegacyNumberParser;
 import onsite.career.typed.ParseResult;
 import onsite.career.typed.ParsedAmount;
 import onsite.career.typed.ParsedBonus;
@@ -24,9 +22,7 @@ final class OfferValueParser {
     enum Source {
         FILE,
         /// Also asks whether a grant of `280` means 280,000, since answering takes only a click.
-        FORM,
-        /// A form that an older version saved: parsed leniently, so that it keeps its meaning.
-        OLD_FORM
+        FORM
     }
 
     record Salary(Money money) {}
@@ -79,19 +75,19 @@ final class OfferValueParser {
         return binder.parser(Salary.class, text -> new Salary(money(text, InputParser.salary(text, known))))
                 .parser(Yearly.class, text -> new Yearly(money(text, InputParser.yearly(text, known))))
                 .parser(Money.class, this::total)
-                .parser(Price.class, text -> new Price(number(text, inCurrency(InputParser.price(text, known)))))
-                .parser(Percent.class, text -> new Percent(number(text, InputParser.percent(text))))
-                .parser(Factor.class, text -> new Factor(number(text, InputParser.factor(text))))
+                .parser(Price.class, text -> new Price(value(text, inCurrency(InputParser.price(text, known)))))
+                .parser(Percent.class, text -> new Percent(value(text, InputParser.percent(text))))
+                .parser(Factor.class, text -> new Factor(value(text, InputParser.factor(text))))
                 .parser(
                         Long.class,
-                        text -> number(text, InputParser.count(text).map(BigDecimal::valueOf))
+                        text -> value(text, InputParser.count(text).map(BigDecimal::valueOf))
                                 .longValue())
                 .parser(
                         Months.class,
-                        text -> new Months(number(text, InputParser.months(text).map(BigDecimal::valueOf))
+                        text -> new Months(value(text, InputParser.months(text).map(BigDecimal::valueOf))
                                 .intValue()))
                 .parser(Target.class, this::bonus)
-                .parser(Currency.class, text -> value(text, InputParser.currency(text), Optional::empty));
+                .parser(Currency.class, text -> value(text, InputParser.currency(text)));
     }
 
     private Money total(String text) {
@@ -105,14 +101,7 @@ final class OfferValueParser {
             case ParsedBonus.Fixed each ->
                 each.amount().in(currency()).map(fixed -> new Target(BigDecimal.ZERO, Money.of(fixed)));
         });
-        // An amount in another currency never meant a percentage.
-        return value(
-                text,
-                reading,
-                () -> LegacyNumberParser.money(text)
-                        .map(number -> number.longValue() >= 1000
-                                ? new Target(BigDecimal.ZERO, Money.of(number))
-                                : percent.apply(number)));
+        return value(text, reading);
     }
 
     private ParseResult<BigDecimal> inCurrency(ParseResult<ParsedAmount> reading) {
@@ -120,15 +109,11 @@ final class OfferValueParser {
     }
 
     private Money money(String text, ParseResult<ParsedAmount> reading) {
-        return Money.of(value(text, inCurrency(reading), () -> LegacyNumberParser.money(text)));
+        return Money.of(value(text, inCurrency(reading)));
     }
 
-    private BigDecimal number(String text, ParseResult<BigDecimal> reading) {
-        return value(text, reading, () -> LegacyNumberParser.number(text));
-    }
-
-    private <T> T value(String text, ParseResult<T> reading, Supplier<Optional<T>> old) {
-        Optional<T> value = source == Source.OLD_FORM ? reading.found().or(old) : reading.found();
+    private <T> T value(String text, ParseResult<T> reading) {
+        Optional<T> value = reading.found();
         String problem = reading.problem().replaceFirst("\\.$", "");
         // In a file, a comma in the suggested number could end the value.
         int fix = reading instanceof ParseResult.Question ? problem.lastIndexOf(" Write ") : problem.length();

@@ -10,7 +10,7 @@ import java.util.Optional;
 /// @param outcomes who wins for each answer, while there is a question
 /// @param question the first renewal that decides the winner
 /// @param basis the years, taxes and exchange rates behind the numbers
-/// @param doubts ambiguous values in offers that an older version saved
+/// @param doubts ambiguous values in saved offers
 /// @param prices share price scenarios
 /// @param ranked the same offers, highest pay first unless there is a question
 /// @param setAside the examples, once there is a real offer

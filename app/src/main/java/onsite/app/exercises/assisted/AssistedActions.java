@@ -16,7 +16,6 @@ import onsite.app.platform.modelclient.ReplyFormat;
 import onsite.app.platform.refusal.RefusalException;
 import onsite.app.platform.refusal.RefusalReason;
 import onsite.app.platform.refusal.Refusals;
-import onsite.app.platform.session.EventCodec;
 import onsite.app.platform.session.Session;
 import onsite.app.platform.session.SessionStore;
 import onsite.app.platform.store.SubmissionId;
@@ -44,8 +43,6 @@ record AssistedActions(
         SubmissionId id,
         AssistedExercise exercise,
         Supplier<ProgramRunner> runner) {
-    private static final EventCodec<AssistedEvent> CODEC =
-            EventCodec.of(AssistedEvent.class, "step").withJson(TestRun.class).withJson(HiddenTestReplay.class);
     private static final int TEXT_MAX = 4_000;
 
     private interface Job<T> {
@@ -56,7 +53,6 @@ record AssistedActions(
         return new SessionStore.Format<>(
                 exercise.id(),
                 AssistedEntries.KIND,
-                CODEC,
                 events -> AssistedRound.of(exercise, events),
                 AssistedDebrief::scoreOf);
     }

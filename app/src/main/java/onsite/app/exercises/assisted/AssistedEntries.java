@@ -3,11 +3,12 @@ package onsite.app.exercises.assisted;
 import onsite.app.platform.store.JournalEntryKind;
 import onsite.app.platform.store.JournalEntryKind.Trait;
 /// The kind of journal entry that holds an assisted round.
+import onsite.codebase.assisted.round.AssistedEvent;
 
 public final class AssistedEntries {
     /// A step of an assisted round.
-    public static final JournalEntryKind<JournalEntryKind.Fields> KIND =
-            JournalEntryKind.of("assisted", JournalEntryKind.Fields.class, Trait.COUNTED_BY_ID);
+    public static final JournalEntryKind<AssistedEvent> KIND =
+            JournalEntryKind.of("assisted", AssistedEvent.class, Trait.COUNTED_BY_ID);
 
     private AssistedEntries() {}
 }

@@ -32,12 +32,11 @@ final class LlmAssistantPrompt {
 
     private LlmAssistantPrompt() {}
 
-    /// Whether the candidate's code may be sent to this server. Earlier versions stored the address itself.
+    /// Whether the candidate's code may be sent to this server.
     static boolean isAllowed(AssistedRound round, LlmEndpoint server) {
         return server.isOnThisMachine()
                 || round.events(AssistedEvent.Allowed.class)
-                        .anyMatch(allowed -> allowed.address().equals(server.serverDigest())
-                                || allowed.address().equals(server.consentAddress()));
+                        .anyMatch(allowed -> allowed.address().equals(server.serverDigest()));
     }
 
     /// The system prompt and the recent chat history, which precede the candidate's next request.

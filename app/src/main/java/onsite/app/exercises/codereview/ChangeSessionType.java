@@ -19,7 +19,6 @@ import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.rounds.DebriefView;
 import onsite.app.platform.rounds.RoundState;
-import onsite.app.platform.session.EventCodec;
 import onsite.app.platform.session.Session;
 import onsite.app.platform.session.SessionRunner;
 import onsite.app.platform.session.SessionStore;
@@ -39,8 +38,7 @@ record ChangeSessionType(AppContext app, Supplier<ChangeCatalog> catalog)
         implements SessionType<ChangeEvent, ChangeRound> {
     static final SessionStore.Format<ChangeEvent, ChangeRound> FORMAT = new SessionStore.Format<>(
             ExerciseRegistry.CHANGE_REVIEWS,
-            ReviewEntries.KIND,
-            EventCodec.of(ChangeEvent.class, "do").withJson(PullRequest.class).withJson(ChangeEvent.Edited.class),
+            ReviewEntries.PULL_REQUESTS,
             events -> ChangeRound.of(ExerciseRegistry.CHANGE_REVIEWS.slug(), events),
             ChangeRound::score);
 

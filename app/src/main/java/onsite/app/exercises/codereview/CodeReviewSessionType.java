@@ -24,7 +24,6 @@ import onsite.app.platform.practice.PracticeSnapshot;
 import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.rounds.RoundState;
-import onsite.app.platform.session.EventCodec;
 import onsite.app.platform.session.Session;
 import onsite.app.platform.session.SessionRunner;
 import onsite.app.platform.session.SessionStore;
@@ -45,7 +44,6 @@ import onsite.exercise.Slug;
 record CodeReviewSessionType(
         AppContext app, Supplier<ReviewProgramPool> problems, Supplier<SortedMap<Slug, Kata>> katas)
         implements SessionType<ReviewEvent, ReviewRound> {
-    private static final EventCodec<ReviewEvent> CODEC = EventCodec.of(ReviewEvent.class, "do");
 
     /// Programs from this many recent rounds are drawn last.
     private static final int RECENT = 100;
@@ -58,7 +56,6 @@ record CodeReviewSessionType(
         return new SessionStore.Format<>(
                 exercise.id(),
                 ReviewEntries.KIND,
-                CODEC,
                 events -> ReviewRound.of(exercise.id().slug(), events)
                         .filter(_ -> !exercise.equals(CodeReviewFeature.CHANGES)),
                 ReviewDebrief::scoreOf);

@@ -5,13 +5,14 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import onsite.app.exercises.concurrency.InterleavingTable;
-import onsite.app.platform.compat.KataEncoding;
 import onsite.app.platform.context.RoundPanel;
 import onsite.app.platform.submissions.ProblemStatement;
+import onsite.app.platform.text.RecordJson;
 import onsite.app.platform.web.StatementSection;
 import onsite.catalog.InputNotation;
 import onsite.codebase.review.ProgramReview;
 import onsite.codebase.review.ReviewRound;
+import onsite.concurrency.Interleaving;
 import onsite.exercise.ComplexityClass;
 import onsite.exercise.Problem;
 import onsite.exercise.Signature;
@@ -90,7 +91,8 @@ public record CodeReviewView(
         if (run.order().isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(InterleavingTable.of(KataEncoding.parse(run.order()), run.bug(), run.message()));
+        return Optional.of(
+                InterleavingTable.of(RecordJson.read(run.order(), Interleaving.class), run.bug(), run.message()));
     }
 
     public boolean isLast() {

@@ -3,11 +3,11 @@ package onsite.app.exercises.codereview;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
-import onsite.app.platform.compat.KataEncoding;
 import onsite.app.platform.refusal.RefusalException;
 import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.submissions.CustomInputValidator;
 import onsite.app.platform.submissions.PauseRetryingGrader;
+import onsite.app.platform.text.RecordJson;
 import onsite.catalog.InputNotation;
 import onsite.codebase.review.ProgramUnderReview;
 import onsite.codebase.review.ProgramUnderReview.Flaw;
@@ -85,7 +85,7 @@ record ReviewedProgramRunner(ProgramUnderReview program, Grader grader) {
                 run.verdict() != Verdict.ACCEPTED,
                 failure.map(Failure::firstMessage).orElse(""),
                 failure.map(Failure::test).orElse(""),
-                run.evidence(Interleaving.class).map(KataEncoding::json).orElse(""));
+                run.evidence(Interleaving.class).map(RecordJson::write).orElse(""));
     }
 
     private Judgement judged(String source, TestScope scope) {

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import onsite.app.platform.report.ReportBlock;
 import onsite.app.platform.report.TerminalWriter;
@@ -50,7 +49,7 @@ public record InterleavingFigure(Interleaving order, InterleavingTable table) im
     }
 
     private Account account() {
-        return Objects.requireNonNullElse(order.account(), new Account("", "", "", "", List.of(), null));
+        return order.account().orElse(new Account("", "", "", "", List.of(), Optional.empty()));
     }
 
     /// The setup, the calls and the steps, without the name of the bug.

@@ -66,20 +66,16 @@ public record InterleavingTable(
     /// @param number 1-based; 0 if it isn't a line of the submission
     public record Line(int number, String code, String words) {}
 
-    private static Optional<Account> account(Interleaving order) {
-        return Optional.ofNullable(order.account());
-    }
-
     /// @param name of the bug
     /// @param message the failure's message, for an interleaving that has no account of what happened
     public static InterleavingTable of(Interleaving order, String name, String message) {
         String sentence =
-                headline(order).or(() -> account(order).map(Account::happened)).orElse(message);
+                headline(order).or(() -> order.account().map(Account::happened)).orElse(message);
         return new TableBuilder(order, name, sentence).table();
     }
 
     private static Optional<String> headline(Interleaving order) {
-        return account(order).map(Account::headline);
+        return order.account().flatMap(Account::headline);
     }
 
     private static final class TableBuilder {
@@ -173,7 +169,7 @@ public record InterleavingTable(
                             .flatMap(_ -> wholeAccount())
                             .map(whole -> whole.substring(sentence.length()).strip())
                             .orElse(""),
-                    account(order).map(Account::promise).orElse(""),
+                    order.account().map(Account::promise).orElse(""),
                     threads.stream().map(this::column).toList(),
                     variable,
                     rows,
@@ -181,7 +177,7 @@ public record InterleavingTable(
         }
 
         private Optional<String> wholeAccount() {
-            return account(order).map(each -> (each.happened() + " " + each.should()).stripTrailing());
+            return order.account().map(each -> (each.happened() + " " + each.should()).stripTrailing());
         }
 
         /// Both ends of the lost update, the locks of a deadlock cycle, or the lines that the headline cites. A line

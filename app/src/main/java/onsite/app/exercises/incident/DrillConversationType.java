@@ -45,7 +45,6 @@ record DrillConversationType(AppContext app, Function<Slug, Drill> drills)
         return new SessionStore.Format<>(
                 exercise.id(),
                 ShiftEntries.KIND,
-                IncidentAttemptLog.CODEC,
                 events -> events.getFirst().event() instanceof ShiftEvent.Begin begin
                                 && begin.exercise().equals(exercise.id().text())
                                 && begin.talk().isPresent()

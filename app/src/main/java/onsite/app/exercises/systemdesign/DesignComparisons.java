@@ -11,7 +11,6 @@ import onsite.rubrics.Quotes;
 import onsite.rubrics.Reading;
 import onsite.systemdesign.DeepDiveQuestion;
 import onsite.systemdesign.DesignInterview;
-import onsite.systemdesign.WalkthroughQuiz;
 import onsite.systemdesign.drawing.DrawingAnnotations;
 import onsite.systemdesign.session.DesignDiscussion;
 import onsite.systemdesign.session.DesignSession;
@@ -28,15 +27,7 @@ record DesignComparisons(DesignSession over, Optional<Reading> reading) {
     List<Compared> all() {
         DesignInterview interview = over.interview();
         List<Compared> all = new ArrayList<>();
-        for (WalkthroughQuiz.Answer answer : over.walkthrough().answers()) {
-            if (!answer.isRight()) {
-                all.add(new Compared(
-                        answer.question().ask(),
-                        answer.text(),
-                        List.of(answer.question().right()),
-                        NOTHING));
-            }
-        }
+
         var drawn = new DrawingAnnotations(over.drawing());
         all.add(new Compared(
                 "API", said(DesignDiscussion.API, AnswerType.DESIGN_API, drawn.aboutApi()), interview.api(), UNKNOWN));

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import onsite.app.platform.compat.LegacyDesignResult;
 import onsite.app.platform.context.AdviceParts;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.drawing.DesignCanvas;
@@ -115,7 +114,7 @@ public record DesignDebrief(
     }
 
     private static boolean hidesAnswers(DesignSession over, Optional<AdviceParts> advice) {
-        return over.withholdsAnswers() && advice.filter(it -> !it.open()).isPresent();
+        return !over.isRepair() && advice.filter(it -> !it.open()).isPresent();
     }
 
     /// They lead to a worked design, and to another try.
@@ -144,15 +143,9 @@ public record DesignDebrief(
         DesignSession over = session.state();
         SessionScore score = backedScore(session, user);
         DebriefView measured = DebriefView.of(subject(over), score, over.guess(), links);
-        if (over.isRehearsal()) {
-            return measured;
-        }
-        if (over.needsReader()) {
-            return rounds.withWords(over.mockRound(), measured, score.points());
-        }
-        return legacyResult(session, user, score)
-                .map(old -> DebriefView.of(subject(over), old.applyTo(score), over.guess(), links))
-                .orElse(measured);
+        return over.needsReader() && !over.isRehearsal()
+                ? rounds.withWords(over.mockRound(), measured, score.points())
+                : measured;
     }
 
     /// The stored score, without the points for notes that the reader didn't find in the candidate's words.
@@ -164,26 +157,6 @@ public record DesignDebrief(
                 .orElseGet(session::score);
     }
 
-    /// The total that an older version stored in the mock round, or else in the interview.
-    private static Optional<LegacyDesignResult> legacyResult(
-            Session<DesignEvent, DesignSession> session, UserContext user, SessionScore score) {
-        DesignSession over = session.state();
-        Optional<LegacyDesignResult> ofRound = DesignSessionType.round(user, over.mockRound()).stream()
-                .flatMap(round -> round.items().stream())
-                .filter(item -> item.room().equals(session.address()))
-                .flatMap(item -> item.result().stream())
-                .map(result -> new LegacyDesignResult(result.points(), result.vote(), result.headline()))
-                .findFirst();
-        if (ofRound.isPresent() || over.isRepair()) {
-            return ofRound;
-        }
-        int estimates = score.rows().stream()
-                .filter(row -> row.name().equals(Topic.ESTIMATES.label()))
-                .mapToInt(ScoreRow::points)
-                .sum();
-        return LegacyDesignResult.ofPoints(over.storedPoints(), score, estimates);
-    }
-
     /// Whether "Get feedback" takes the place of the offer to repair the design.
     public boolean offersFixBeside() {
         return fix.isPresent()
@@ -193,9 +166,7 @@ public record DesignDebrief(
 
     private static boolean needsRepair(DesignSession over, DesignScorecard marks) {
         if (!marks.works()) {
-            return over.design().hasDrawn()
-                    && over.sheet().didGroundwork()
-                    && over.walkthrough().isPassed();
+            return over.design().hasDrawn();
         }
         return marks.rows().stream()
                 .anyMatch(
@@ -206,11 +177,7 @@ public record DesignDebrief(
         DesignScorecard marks = DesignScorecard.of(over);
         List<ScoreRow> rows = new ArrayList<>();
         marks.rows().forEach(row -> rows.add(scoreRow(row)));
-        String rest = over.walkthrough().size() == 0
-                ? "Only your estimates count until you have a design that works"
-                        + (over.sheet().didGroundwork() ? "." : ", and the math behind it.")
-                : "Only your estimates count until you have a design that works, the math behind it, and an"
-                        + " explanation.";
+        String rest = "Only your estimates count until you have a design that works.";
         String why =
                 marks.works() || over.isRepair() || over.isRehearsal() || !over.isSimulated() ? marks.withheld() : rest;
         int noted = new ModelClaims(over).points();

@@ -33,13 +33,10 @@ record DesignDrafts(Session<DesignEvent, DesignSession> session) {
         return "design/" + session.text() + "/";
     }
 
-    /// Implements [onsite.app.platform.session.SessionStore.Drafts]. An interview of an earlier version goes on under
-    /// today's rules, which also only enters the journal with the next event.
+    /// Implements [onsite.app.platform.session.SessionStore.Drafts].
     static List<TimedEvent<DesignEvent>> asEvents(DraftStore drafts, SubmissionId session, DesignSession stored) {
         List<TimedEvent<DesignEvent>> events = new ArrayList<>();
-        if (stored.isOutdated()) {
-            events.add(new TimedEvent<>(new DesignEvent.Upgrade(), stored.began()));
-        }
+
         Map<String, String> written = new HashMap<>(Map.of(API, stored.written(API), DATA, stored.written(DATA)));
         for (Draft draft : drafts.under(places(session)).reversed()) {
             String field = draft.editor().place().substring(places(session).length());

@@ -111,11 +111,7 @@ record DesignInterviewActions(AppContext app, SerialTaskRunner simulations) {
     /// Practice stays open after the interview.
     private static void choose(Context context, Session<DesignEvent, DesignSession> session) {
         DesignSession now = session.state();
-        if (now.needsReader()) {
-            choose(context, session, now.practice());
-        } else if (!now.isOver() && now.step() == DesignPhase.DEEP_DIVE) {
-            choose(context, session, now.walkthrough());
-        }
+        choose(context, session, now.practice());
         context.redirect(
                 session.address() + (now.needsReader() && now.isOver() ? "#practice" : ""), HttpStatus.SEE_OTHER);
     }
@@ -177,13 +173,10 @@ record DesignInterviewActions(AppContext app, SerialTaskRunner simulations) {
                 ScaleRandomizer.text(over.scale()),
                 "",
                 false,
-                List.of(),
                 "",
                 over.drawing().isBlank() ? "components: {}\n" : over.board(),
                 text(context, "dive"),
-                false,
-                false,
-                true);
+                false);
         var repair = session.store()
                 .begin(
                         app.newId(),

@@ -9,7 +9,6 @@ import onsite.rubrics.RouteRequest;
 import onsite.simulation.design.ComponentKind;
 import onsite.systemdesign.DeepDiveQuestion;
 import onsite.systemdesign.Invariant;
-import onsite.systemdesign.WalkthroughQuiz;
 import onsite.systemdesign.estimates.CalculationStep;
 import onsite.systemdesign.grading.DesignAnswers;
 import onsite.systemdesign.session.DesignSession;
@@ -135,13 +134,7 @@ record DesignRoomText(DesignRoomView room) {
     }
 
     private List<String> dive() {
-        Optional<WalkthroughQuiz.Question> quiz = room.now().walkthrough().open();
-        if (quiz.isPresent()) {
-            return List.of(list(
-                    "Question `%s`: %s The choices"
-                            .formatted(quiz.get().id(), quiz.get().ask()),
-                    room.now().walkthrough().choices(quiz.get()).stream()));
-        }
+
         DesignRoomView.Dive dive = room.dive().orElseThrow();
         boolean predicts = dive.dive().event().isPresent() && dive.result().isEmpty();
         return List.of(

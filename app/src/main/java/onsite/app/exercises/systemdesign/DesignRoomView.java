@@ -7,9 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import onsite.app.platform.compat.RuleVersion;
 import onsite.app.platform.context.AppContext;
-import onsite.app.platform.modelclient.StoredRemark;
 import onsite.app.platform.session.Session;
 import onsite.app.platform.web.PageDraft;
 import onsite.coach.session.TimedEvent;
@@ -31,14 +29,13 @@ import onsite.systemdesign.session.DesignSession;
 ///
 /// @param minutes on the clock
 /// @param more whether the round has another question after this interview
-/// @param remarks that a language model made in an older interview, each placed after `turn` lines
+
 public record DesignRoomView(
         AppContext app,
         Session<DesignEvent, DesignSession> session,
         DiagramEditorView board,
         int minutes,
-        boolean more,
-        List<StoredRemark> remarks) {
+        boolean more) {
     /// The ids of the parts of the page that a message or a correction may change.
     public static final String PARTS = "talk-log stages stage confirmed needs understanding";
 
@@ -163,11 +160,6 @@ public record DesignRoomView(
         return new DesignHeardView(now());
     }
 
-    /// Tells the candidate that the rules have changed since the interview began; empty if they haven't.
-    public String notice() {
-        return now().wasUpgraded() ? RuleVersion.NOTICE : "";
-    }
-
     /// Each step's time budget, from the round outline where it has one.
     public List<Stage> stages() {
         Iterator<RoundOutline.Stage> frame = Optional.ofNullable(
@@ -243,7 +235,6 @@ public record DesignRoomView(
                         && it.result().isEmpty())
                 .map(Dive::ask)
                 .or(() -> now().openInvariant().map(it -> it.question(now())))
-                .or(() -> now().walkthrough().open().map(it -> it.ask()))
                 .orElse("");
     }
 }

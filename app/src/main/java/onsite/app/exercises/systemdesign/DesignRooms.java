@@ -63,12 +63,7 @@ public final class DesignRooms implements RoomAnswerSource {
         return find(user, address).map(session -> {
             DesignSession now = session.state();
             var room = new DesignRoomView(
-                    app,
-                    session,
-                    DiagramEditorView.of(now, ""),
-                    DesignSessionType.minutes(user, session),
-                    false,
-                    List.of());
+                    app, session, DiagramEditorView.of(now, ""), DesignSessionType.minutes(user, session), false);
             return new Snapshot(
                     DesignTurns.request(now, ""),
                     now.lines().stream()
@@ -106,17 +101,20 @@ public final class DesignRooms implements RoomAnswerSource {
                 .filter(session -> session.state().isMeasured())
                 .map(session -> {
                     DesignSession over = session.state();
-                    boolean isCurrent = over.rules().takesNotes() && !over.wasUpgraded();
+                    boolean retraceable = DesignSessionType.round(user, over.mockRound())
+                            .filter(round -> round.ended() && !round.retraceable())
+                            .isEmpty();
                     return new ExerciseRecord(
-                            over.timeline(item.index()).all(), weaknesses(session, item, isCurrent), isCurrent);
+                            over.timeline(item.index()).all(), weaknesses(session, item, retraceable), retraceable);
                 });
     }
 
-    /// An older interview may have been scored by other rules or content, so only its stored score counts.
+    /// If a replay doesn't explain the stored score, only that score counts.
     private static List<Weakness> weaknesses(
-            Session<DesignEvent, DesignSession> session, RoundExerciseState item, boolean isCurrent) {
+            Session<DesignEvent, DesignSession> session, RoundExerciseState item, boolean retraceable) {
         DesignSession over = session.state();
-        return isCurrent && DesignScorecard.of(over).points() == session.score().points()
+        return retraceable
+                        && DesignScorecard.of(over).points() == session.score().points()
                 ? new DesignWeaknesses(over, item.index())
                         .all(Duration.ofMinutes(item.plan().minutes()))
                 : ScoreWeaknesses.of(session.score(), RoundType.DESIGN);

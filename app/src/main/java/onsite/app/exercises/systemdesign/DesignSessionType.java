@@ -1,6 +1,5 @@
 package onsite.app.exercises.systemdesign;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.util.List;
@@ -8,17 +7,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import onsite.app.platform.compat.TopicEncoding;
 import onsite.app.platform.context.AdviceParts;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.modelclient.BackgroundRequests;
-import onsite.app.platform.modelclient.StoredRemark;
 import onsite.app.platform.practice.LessonProgress;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.RoundState;
-import onsite.app.platform.session.EventCodec;
 import onsite.app.platform.session.Session;
 import onsite.app.platform.session.SessionRunner;
 import onsite.app.platform.session.SessionStartView;
@@ -28,8 +24,6 @@ import onsite.app.platform.session.SessionType.GuessStep;
 import onsite.app.platform.session.SessionType.StartPage;
 import onsite.app.platform.store.SerialTaskRunner;
 import onsite.app.platform.store.SessionId;
-import onsite.app.platform.text.Json;
-import onsite.app.platform.text.RecordJson;
 import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.app.platform.web.RequestGuard;
@@ -39,17 +33,12 @@ import onsite.exercise.ExerciseId;
 import onsite.exercise.ExerciseInfo;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.Level;
-import onsite.interviewer.Observation;
 import onsite.interviewer.SavedLines;
-import onsite.interviewer.Topic;
-import onsite.rubrics.RouteNotes;
 import onsite.systemdesign.DesignBrief;
 import onsite.systemdesign.DesignInterview;
 import onsite.systemdesign.ScaleParameters;
 import onsite.systemdesign.ScaleRandomizer;
 import onsite.systemdesign.UnsimulatedInterview;
-import onsite.systemdesign.faults.SimulationOutcome;
-import onsite.systemdesign.routes.Decision;
 import onsite.systemdesign.session.DesignEvent;
 import onsite.systemdesign.session.DesignEvent.Begin;
 import onsite.systemdesign.session.DesignSession;
@@ -62,27 +51,6 @@ record DesignSessionType(
         BackgroundRequests proposals)
         implements SessionType<DesignEvent, DesignSession> {
     /// Unlike `RecordJson`, it accepts infinite and missing numbers, which stored outcomes can have.
-
-    private static final EventCodec<DesignEvent> CODEC = EventCodec.of(DesignEvent.class, "do")
-            .with(
-                    SimulationOutcome.class,
-                    DesignSessionType::outcome,
-                    outcome -> Json.MAPPER.valueToTree(outcome).toString())
-            .withJson(Topic.class)
-            .withJson(Observation.class)
-            .withJson(RouteNotes.class)
-            .withJson(DesignEvent.Route.class)
-            .withJson(Decision.class)
-            .withJson(DesignBrief.class)
-            .upgrading(fields -> TopicEncoding.inDesign(fields, RecordJson::write));
-
-    private static SimulationOutcome outcome(String json) {
-        try {
-            return Json.MAPPER.readValue(json, SimulationOutcome.class);
-        } catch (JsonProcessingException e) {
-            throw new IllegalArgumentException(e);
-        }
-    }
 
     @Override
     public SessionStore.Format<DesignEvent, DesignSession> format(ExerciseInfo exercise) {
@@ -105,7 +73,6 @@ record DesignSessionType(
         return new SessionStore.Format<>(
                 exercise,
                 DesignEntries.KIND,
-                CODEC,
                 events -> replay.apply(events, SavedLines.NONE),
                 DesignDebrief::scoreOf,
                 DesignDrafts::asEvents,
@@ -157,19 +124,7 @@ record DesignSessionType(
                         .filter(lessons::hasOpened)
                         .isPresent();
         return round -> {
-            var begin = new Begin(
-                    slug,
-                    Optional.of(level),
-                    numbers,
-                    String.valueOf(seed),
-                    true,
-                    List.of(),
-                    round,
-                    "",
-                    "",
-                    true,
-                    true,
-                    true);
+            var begin = new Begin(slug, Optional.of(level), numbers, String.valueOf(seed), true, round, "", "", true);
             if (pasted.isPresent()) {
                 return List.of(begin, new DesignEvent.Freeze(pasted.get()));
             }
@@ -237,9 +192,9 @@ record DesignSessionType(
                 .apply(user.person())
                 .hasAnotherQuestion(session.state().mockRound());
         app.understanding().prepare();
-        var remarks = StoredRemark.of(user.journal(), "design/" + session.id().text());
+
         var board = DiagramEditorView.of(session.state(), at);
-        var room = new DesignRoomView(app, session, board, minutes(user, session), more, remarks);
+        var room = new DesignRoomView(app, session, board, minutes(user, session), more);
         RequestGuard.allowRecording(request);
         app.show(
                 request,
@@ -249,23 +204,19 @@ record DesignSessionType(
                 room);
     }
 
-    /// An interview that ended without a measurement gets one when it's first opened.
     @Override
     public void showDebrief(
             Context request, UserContext user, Session<DesignEvent, DesignSession> session, Optional<String> onward) {
-        var measured = session.state().storedPoints().isEmpty()
-                ? new DesignTrials(app, simulations, false).start(session, DesignEvent.Trial.FINAL)
-                : session;
+
         String title = "Debrief: " + session.state().interview().title();
         Optional<AdviceParts> advice =
-                app.panels().advice(app, user, measured.state().mockRound());
+                app.panels().advice(app, user, session.state().mockRound());
         if (!session.state().isSimulated()) {
-            var view = UnsimulatedDebrief.of(measured, user, app.rooms().apply(user.person()), advice);
+            var view = UnsimulatedDebrief.of(session, user, app.rooms().apply(user.person()), advice);
             app.show(request, "exercises/systemdesign/pasted-debrief", title, Section.MOCK, view);
             return;
         }
-        var view =
-                DesignDebrief.of(measured, user, app.rooms().apply(user.person()), onward, app.lessons(user), advice);
+        var view = DesignDebrief.of(session, user, app.rooms().apply(user.person()), onward, app.lessons(user), advice);
         app.show(request, "exercises/systemdesign/debrief", title, Section.MOCK, view);
     }
 }

@@ -85,12 +85,12 @@ record DesignTrials(AppContext app, SerialTaskRunner simulations, boolean waits)
     /// Runs a simulation, unless the candidate first has to agree to the design. Asking again is agreeing.
     Session<DesignEvent, DesignSession> start(Session<DesignEvent, DesignSession> before, Trial trial) {
         boolean agrees = before.state().review().pending().equals(Optional.of(trial));
-        Session<DesignEvent, DesignSession> session = agrees || before.state().isOver() ? before : withNotes(before);
+        Session<DesignEvent, DesignSession> session = agrees ? before : withNotes(before);
         ReadBack review = session.state().review();
         if (waits && !agrees && review.isDue(trial)) {
             return session.append(review.begin(trial));
         }
-        List<DesignEvent> confirmation = session.state().isOver() ? List.of() : confirmation(session.state(), agrees);
+        List<DesignEvent> confirmation = confirmation(session.state(), agrees);
         return switch (trial) {
             case PEAK -> runPeak(confirmed(session, confirmation));
             case FAULT -> runFault(confirmed(session, confirmation));

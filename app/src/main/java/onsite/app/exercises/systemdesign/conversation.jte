@@ -13,21 +13,12 @@
       <b>${line.label()}</b>
       <div class="prose"><p>${line.words()}</p></div>
     </div>
-    @for(var remark : view.remarks())
-    @if(remark.turn() == turn)
-    <div class="by-model">
-      <b>${remark.speaker()}</b>
-      <div class="prose"><p>${remark.text()}</p></div>
-    </div>
-    @endif
-    @endfor
+    
     @endfor
     @if(!view.justNoted().isEmpty())
     <p class="hint-line" id="just-noted">Noted under <a href="#design-heard">What I heard</a>: ${String.join(" · ", view.justNoted())}</p>
     @endif
-    @if(!view.notice().isEmpty())
-    <p class="hint-line" id="new-rules">${view.notice()}</p>
-    @endif
+    
     @if(!view.failure().isEmpty())
     <p class="hint-line">${view.failure()} The interview goes on with the built-in interviewer.</p>
     @endif

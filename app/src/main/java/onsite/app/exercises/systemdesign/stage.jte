@@ -26,8 +26,6 @@
     @template.exercises.systemdesign.onward(action = go, step = "deep-dive", label = "Done designing", waiting = "Reading your design…", primary = true)
     @endif
   </div>
-  @elseif(now.step() == DesignPhase.DEEP_DIVE && now.walkthrough().open().isPresent())
-  @template.exercises.systemdesign.walkthrough(view = view, question = now.walkthrough().open().get())
   @elseif(now.step() == DesignPhase.DEEP_DIVE && view.dive().isPresent())
   @template.exercises.systemdesign.dive(view = view)
   @elseif(now.openInvariant().isPresent())

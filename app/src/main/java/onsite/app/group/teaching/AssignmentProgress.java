@@ -19,6 +19,7 @@ import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.registry.ExerciseStage;
 import onsite.app.platform.registry.ExercisesOfType;
 import onsite.app.platform.rounds.InterviewLoopState;
+import onsite.app.platform.rounds.MockEvent;
 import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.schedule.Assignment;
 import onsite.app.platform.schedule.StoredInterviewTarget;
@@ -158,7 +159,7 @@ final class AssignmentProgress {
         Map<SessionId, List<MockEventLog.Event>> events = sessions.getOrDefault(person, Map.of());
         // Only the last event counts, because people can undo the end of a round.
         Predicate<SessionId> ended = round -> Optional.ofNullable(events.get(round))
-                .filter(all -> all.getLast().kind() == MockEventLog.Kind.ENDED)
+                .filter(all -> all.getLast().body() instanceof MockEvent.Ended)
                 .isPresent();
         return events.values().stream()
                 .flatMap(session -> InterviewLoopState.of(session).stream())

@@ -15,6 +15,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import onsite.app.platform.attempts.PracticeEntry;
 import onsite.app.platform.lessons.LessonEntries;
+import onsite.app.platform.rounds.InterviewLoopPlan;
+import onsite.app.platform.rounds.MockEvent;
 import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.schedule.AssignmentStore;
 import onsite.app.platform.schedule.StoredInterviewTarget;
@@ -215,14 +217,16 @@ public final class AssignmentProgressQueries {
     /// Mock loop progress events by person and session: a loop was generated, or a round began, ended or was
     /// resumed.
     public Map<PersonId, Map<SessionId, List<MockEventLog.Event>>> loopEvents(Instant since) {
-        Set<MockEventLog.Kind> wanted = Set.of(
-                MockEventLog.Kind.LOOP, MockEventLog.Kind.BEGUN, MockEventLog.Kind.ENDED, MockEventLog.Kind.RESUMED);
+        Set<Class<? extends MockEvent>> wanted =
+                Set.of(InterviewLoopPlan.class, MockEvent.Begun.class, MockEvent.Ended.class, MockEvent.Resumed.class);
         String mayBeWanted = wanted.stream()
-                .map(kind -> "body like '%" + RecordJson.write(kind) + "%'")
+                .map(kind -> "body like '%" + RecordJson.write(kind.getSimpleName()) + "%'")
                 .collect(Collectors.joining(" or ", "(", ")"));
         Map<PersonId, Map<SessionId, List<MockEventLog.Event>>> events = new HashMap<>();
         entries(MockEventLog.KIND, "at >= " + since.toEpochMilli() + " and " + mayBeWanted, (person, row) -> {
-            if (row.body().filter(each -> wanted.contains(each.kind())).isPresent()
+            if (row.body()
+                            .filter(each -> wanted.contains(each.body().getClass()))
+                            .isPresent()
                     && SessionId.of(row.id()).isPresent()) {
                 MockEventLog.add(row, events.computeIfAbsent(person, _ -> new LinkedHashMap<>()));
             }

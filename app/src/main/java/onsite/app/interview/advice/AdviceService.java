@@ -43,6 +43,18 @@ public record AdviceService(ServerReader reader, List<RoomAnswerSource> rooms) {
                 rooms);
     }
 
+    /// Stores the advice of a finished round that has none.
+    public void keep(MockUserContext mock, RoundState round) {
+        if (round.ended()
+                && mock.user()
+                        .journal()
+                        .results(KeptAdvice.KIND)
+                        .all(round.id().text())
+                        .isEmpty()) {
+            var _ = new RoundAdvice(mock, round, Optional.empty(), rooms).keep();
+        }
+    }
+
     private Optional<Subject> subject(MockUserContext mock, RoundState round) {
         return reader.readings()
                 .find(mock.user(), RoundState.SUBJECT, round.id().text());
@@ -67,7 +79,7 @@ public record AdviceService(ServerReader reader, List<RoomAnswerSource> rooms) {
     /// For the debrief of an interview on its own page. If the round has other questions, its own debrief has the
     /// advice.
     ///
-    /// @return empty for an older interview that never ended its round
+    /// @return empty for an interview that never ended its round
     public Optional<AdviceParts> open(MockUserContext mock, RoundState round) {
         if (round.items().size() == 1) {
             return round.ended() ? Optional.of(show(mock, round).parts()) : Optional.empty();

@@ -15,6 +15,7 @@ import onsite.app.platform.rounds.RoundEntries;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.rounds.ScoreWeaknesses;
+import onsite.coach.session.SessionScore;
 import onsite.interviewer.Brief;
 import onsite.rubrics.AnswerType;
 import onsite.rubrics.advice.Habit;
@@ -90,11 +91,15 @@ record ExerciseRecorder(RoundAdvice advice, RoundExerciseState item) {
     }
 
     private List<Weakness> onOwnPage() {
+        return score().map(score -> ScoreWeaknesses.of(score, item.plan().type()))
+                .orElse(List.of());
+    }
+
+    /// Of an interview on its own page; empty until it's stored.
+    Optional<SessionScore> score() {
         String session = item.room().substring(item.room().lastIndexOf('/') + 1);
         return advice.mock().user().journal().results(RoundEntries.SESSION_SCORE).all(session).stream()
-                .findFirst()
-                .map(score -> ScoreWeaknesses.of(score, item.plan().type()))
-                .orElse(List.of());
+                .findFirst();
     }
 
     private List<Weakness> inAcceptedCode(ExerciseTimeline moments) {

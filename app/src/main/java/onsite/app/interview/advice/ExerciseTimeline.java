@@ -11,7 +11,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import onsite.app.interview.compat.OldConversation;
 import onsite.app.interview.conversation.ConversationLine;
 import onsite.app.interview.conversation.InterviewConversation;
 import onsite.app.interview.mock.CandidateWork;
@@ -19,8 +18,6 @@ import onsite.app.interview.mock.CandidateWork.Judged;
 import onsite.app.interview.mock.CodeSnapshots;
 import onsite.app.interview.mock.MockUserContext;
 import onsite.app.platform.roundformats.FailingInputQuestion;
-import onsite.app.platform.rounds.MockEvent;
-import onsite.app.platform.rounds.MockEventCodec;
 import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundState;
@@ -62,11 +59,8 @@ public final class ExerciseTimeline {
 
     /// Whether the round stored the interviewer's words and the code at each turn.
     public boolean isComplete() {
-        boolean endedInThisVersion = events.stream()
-                .flatMap(event -> MockEventCodec.read(event, MockEvent.Ended.class).stream())
-                .allMatch(ended -> ended.rules().isPresent());
-        return endedInThisVersion
-                && !new OldConversation(round, item).needsConverting(List.of())
+        return round.retraceable()
+                && item.messages().allMatch(seq -> item.reply(seq).spoken().isPresent())
                 && item.room().isEmpty()
                 && mock.exercise(item).isPresent()
                 && isUnchanged();

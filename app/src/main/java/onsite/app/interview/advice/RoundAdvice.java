@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -15,12 +16,15 @@ import onsite.app.interview.mock.MockUserContext;
 import onsite.app.platform.answers.RoomAnswerSource;
 import onsite.app.platform.answers.StoryAnswers;
 import onsite.app.platform.rounds.ExerciseRecord;
+import onsite.app.platform.rounds.KeptRound;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.rounds.TranscriptStore;
 import onsite.app.platform.store.JournalEntry;
+import onsite.app.platform.store.ResultStore;
 import onsite.coach.mock.RoundResult;
 import onsite.coach.mock.WordsVote;
+import onsite.exercise.ExerciseId;
 import onsite.rubrics.Answer;
 import onsite.rubrics.Reading;
 import onsite.rubrics.advice.Coaching;
@@ -34,7 +38,7 @@ import onsite.rubrics.advice.Timeline.Entry;
 import onsite.rubrics.advice.Timeline.Kind;
 import onsite.rubrics.advice.Weakness;
 
-/// Everything that's known about what a candidate should work on after one round. It stores nothing.
+/// Everything that's known about what a candidate should work on after one round.
 public final class RoundAdvice {
 
     private final MockUserContext mock;
@@ -77,7 +81,7 @@ public final class RoundAdvice {
     /// Whether a vote depends on follow-up questions that may still come. A round that gets its vote without a
     /// reader doesn't wait for one, and neither does one that gets no vote at all.
     public boolean awaitsFollowUps() {
-        return round.plan().rules().withholdsAnswers()
+        return round.plan().binding()
                 && round.interviewer().isEmpty()
                 && result.wordsVote().state() != WordsVote.State.NONE
                 && reading.filter(it -> it.mayStillAsk() && (round.plan().needsReader() || it.hasFindingsOrReplies()))
@@ -111,7 +115,11 @@ public final class RoundAdvice {
     List<Weakness> found(UnaryOperator<Weakness> ofReader) {
         List<Weakness> found = new ArrayList<>();
         Timeline timeline = timeline();
-        round.gradedItems().forEach(item -> found.addAll(record(item).weaknesses()));
+        Map<Integer, List<Weakness>> kept = keep();
+        for (RoundExerciseState item : round.gradedItems()) {
+            found.addAll(Optional.ofNullable(kept.get(item.index()))
+                    .orElseGet(() -> record(item).weaknesses()));
+        }
         judged().ifPresent(it ->
                 ReadingWeaknesses.of(it, timeline).stream().map(ofReader).forEach(found::add));
         for (RoundExerciseState item : round.gradedItems()) {
@@ -121,6 +129,41 @@ public final class RoundAdvice {
                             .weaknesses(story, mock.level(round), record(item).timeline())));
         }
         return found;
+    }
+
+    /// Stores the measured weaknesses once the round's result is final, so that new rules and content don't change
+    /// them.
+    ///
+    /// @return those that count; none until then
+    Map<Integer, List<Weakness>> keep() {
+        return mock.sessions().results().keep(round).map(this::keep).orElse(Map.of());
+    }
+
+    private Map<Integer, List<Weakness>> keep(KeptRound facts) {
+        boolean recorded = wasRecorded();
+        Predicate<KeptAdvice> applies = kept ->
+                kept.work().equals(facts.work()) && kept.words().equals(facts.words()) && kept.recorded() == recorded;
+        ResultStore<KeptAdvice> store = mock.user().journal().results(KeptAdvice.KIND);
+        String id = round.id().text();
+        return store.all(id).stream()
+                .filter(applies)
+                .findFirst()
+                .orElseGet(() -> store.keep(
+                        id,
+                        new KeptAdvice(facts.work(), facts.words(), recorded, measured()),
+                        applies,
+                        mock.app().now()))
+                .weaknesses();
+    }
+
+    private Map<Integer, List<Weakness>> measured() {
+        return round.gradedItems().stream()
+                .filter(item -> !item.exercise().is(ExerciseId.QUESTION)
+                        && mock.exercise(item).isPresent())
+                .filter(item -> item.result().isEmpty()
+                        || new ExerciseRecorder(this, item).score().isPresent())
+                .collect(Collectors.toMap(
+                        RoundExerciseState::index, item -> record(item).weaknesses()));
     }
 
     /// The whole round, and then the follow-up questions after it.

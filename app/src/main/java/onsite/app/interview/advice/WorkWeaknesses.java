@@ -39,7 +39,7 @@ record WorkWeaknesses(RoundExerciseState item, Brief brief, ExerciseTimeline mom
     /// After this share of the time, there should be some code.
     private static final double CODING_BY = 0.4;
 
-    /// What shows in any round, even in one that a friend or an earlier version held.
+    /// What shows in any round, even in one that a friend held.
     List<Weakness> inResults() {
         return Stream.of(unsolved(), counterexample(), failedSubmissions(), hints())
                 .flatMap(Optional::stream)

@@ -16,7 +16,9 @@ import onsite.interviewer.SaidLine;
 /// The lines that an exercise's events hold: the candidate's messages, and the interviewer's replies and interjections.
 ///
 /// @param facts finds the prepared question with a number
-record MessageLines(RoundExerciseState item, IntFunction<Optional<String>> facts) {
+/// @param saved the number of events whose messages are among the saved lines, unless they hold their reply
+
+record MessageLines(RoundExerciseState item, IntFunction<Optional<String>> facts, int saved) {
     /// Unsorted, except for the lines of one event.
     List<ConversationLine> lines() {
         List<ConversationLine> lines = new ArrayList<>();
@@ -46,8 +48,9 @@ record MessageLines(RoundExerciseState item, IntFunction<Optional<String>> facts
 
     private List<ConversationLine> exchange(int seq, String words, boolean forReader) {
         Optional<Reply> reply = item.reply(seq).said();
-        if (reply.isEmpty()) {
-            return List.of();
+        if (reply.isEmpty()) { // a friend answers on the call
+            var message = ConversationLine.of(SaidLine.plain(seq, "said-" + seq, Line.candidate(words)));
+            return seq < saved || words.isEmpty() ? List.of() : List.of(forReader ? message : message.asAside());
         }
         List<ConversationLine> lines = new ArrayList<>();
         if (forReader || !words.isEmpty()) {

@@ -62,12 +62,6 @@ final class RoundNarration {
         return List.copyOf(added);
     }
 
-    /// The lines that every version has had: the opening, and a coding problem's hints and tests.
-    List<SaidLine> basics() {
-        mock.brief(round, item).filter(_ -> item.isProblem()).ifPresentOrElse(this::openScript, () -> openQuestion(0));
-        return List.copyOf(added);
-    }
-
     private boolean has(String id) {
         return lines.stream().anyMatch(line -> line.id().equals(id));
     }
@@ -185,8 +179,7 @@ final class RoundNarration {
         Narrator.verdict(judged.judgement(), then).ifPresent(reply -> say(SaidLine.scripted(judged.seq(), id, reply)));
     }
 
-    /// A behavioral round begins with an introduction, which no reader sees. An older round may begin with an answer
-    /// instead, and a friend makes their own.
+    /// A behavioral round begins with an introduction, which no reader sees. A friend makes their own.
     private void introduce() {
         if (has(OPENING)) {
             return;

@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.app.interview.mock.CandidateWork;
 import onsite.app.interview.mock.MockUserContext;
@@ -100,7 +99,6 @@ public record Situations(MockUserContext mock, RoundState round, RoundExerciseSt
                 asked,
                 mock.level(round),
                 transcript(round, item),
-                item.covered().collect(Collectors.toSet()),
                 left(),
                 earlierStories,
                 this::probesInLoop,

@@ -4,8 +4,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
-import onsite.app.interview.compat.OldConversation;
+import java.util.stream.Stream;
 import onsite.app.interview.mock.CandidateWork;
 import onsite.app.interview.mock.MockUserContext;
 import onsite.app.platform.rounds.RoundEntries;
@@ -20,17 +21,13 @@ import onsite.interviewer.SavedLines;
 /// Loads the lines of one exercise, and stores those that have fallen due since the last time.
 ///
 /// A verdict arrives without a request, so the interviewer comments on it when somebody next reads the conversation.
-/// Entries get the round's time, so that an older round converts to the same ones on every computer.
+/// Entries get the round's time, so that they're the same on every computer.
 public record TranscriptKeeper(MockUserContext mock, RoundState round, RoundExerciseState item) {
     /// In chronological order.
     List<ConversationLine> lines() {
         List<SavedLines> entries = new ArrayList<>(store().all(key()));
-        var old = new OldConversation(round, item);
-        if (old.needsConverting(entries)) {
-            entries.add(save(old.convert(context())));
-        }
         List<ConversationLine> lines = merge(entries);
-        if (old.isFinished()) {
+        if (entries.stream().anyMatch(entry -> entry.events() == SavedLines.FINAL)) {
             return lines;
         }
         List<SaidLine> due = new RoundNarration(mock, round, item, lines).due();
@@ -41,8 +38,8 @@ public record TranscriptKeeper(MockUserContext mock, RoundState round, RoundExer
         return merge(entries);
     }
 
-    /// For a conversation that nobody has opened since an upgrade or an import.
-    public void convertIfNew() {
+    /// For a conversation that nobody has opened.
+    public void saveIfNew() {
         if (store().all(key()).isEmpty()) {
             lines();
         }
@@ -61,23 +58,20 @@ public record TranscriptKeeper(MockUserContext mock, RoundState round, RoundExer
         return mock.exercise(item).isEmpty() ? lines : store().keep(key(), lines, lines::equals, round.startedAt());
     }
 
-    private OldConversation.Context context() {
-        return new OldConversation.Context(
-                mock.user().journal(),
-                mock.sessions().scores(),
-                mock.problem(item),
-                mock.brief(round, item),
-                () -> new RoundNarration(mock, round, item, List.of()).basics());
-    }
-
     /// Of two lines with the same id, the older one counts.
     private List<ConversationLine> merge(List<SavedLines> entries) {
         var work = new CandidateWork(mock, round, item);
+        // Such an entry has all that was said about its events. Of several, the longest counts.
+        Optional<SavedLines> whole = entries.stream()
+                .filter(entry -> entry.events() > 0)
+                .reduce((older, newer) -> newer.events() > older.events() ? newer : older);
         List<ConversationLine> lines = new ArrayList<>(new MessageLines(
-                        item, number -> work.find(Brief::facts, number).map(InterviewerNotes.Question::question))
+                        item,
+                        number -> work.find(Brief::facts, number).map(InterviewerNotes.Question::question),
+                        whole.map(SavedLines::events).orElse(0))
                 .lines());
         Set<String> ids = new HashSet<>();
-        OldConversation.current(entries).stream()
+        Stream.concat(whole.stream(), entries.stream().filter(entry -> entry.events() == 0))
                 .flatMap(entry -> entry.lines().stream())
                 .filter(line -> !line.withMessage() || item.hasMessage(line.after()))
                 .filter(line -> ids.add(line.id()))

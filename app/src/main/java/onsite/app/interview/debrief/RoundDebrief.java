@@ -121,7 +121,7 @@ public record RoundDebrief(MockUserContext mock, RoundState round, RoundResult r
 
     public List<HelpView> help() {
         return round.gradedItems().stream()
-                .filter(item -> item.rules().countsHelp())
+                .filter(_ -> round.plan().binding())
                 .flatMap(item -> HelpView.of(InterviewConversation.of(mock, round, item)).stream())
                 .toList();
     }
@@ -152,7 +152,7 @@ public record RoundDebrief(MockUserContext mock, RoundState round, RoundResult r
     }
 
     private List<String> measuredHeadline() {
-        if (!round.plan().rules().hasReaders()
+        if (!round.plan().reader()
                 && round.plan().isMostlyTalk()
                 && !result.scores().isEmpty()) {
             return result.vote()
@@ -217,7 +217,7 @@ public record RoundDebrief(MockUserContext mock, RoundState round, RoundResult r
                 rows.add(extra(item));
             } else if (score != null && round.gradedItems().size() == 1) {
                 // An interview on its own page reports one total.
-                boolean isTotal = item.result().isPresent() && item.rules().wantsExplanations();
+                boolean isTotal = item.result().isPresent();
                 rows.addAll(
                         isTotal
                                 ? List.of(new ScoreRow(item.plan().type().label(), score.points(), score.most(), ""))
@@ -257,7 +257,7 @@ public record RoundDebrief(MockUserContext mock, RoundState round, RoundResult r
         String notes = item.answers().isEmpty()
                 ? (words == 0 ? "You took no notes." : "Your notes have " + HumanFormat.count(words, "word") + ".")
                 : (words == 0 ? "You answered out loud." : "You wrote " + HumanFormat.count(words, "word") + ".");
-        if (item.rules().wantsExplanations() && !item.exercise().is(ExerciseId.QUESTION)) {
+        if (round.plan().reader() && !item.exercise().is(ExerciseId.QUESTION)) {
             notes = "You didn't submit anything.";
         }
         boolean reached = item.index() == round.item() || !item.millisByStage().isEmpty();

@@ -36,7 +36,7 @@ import onsite.rubrics.advice.Coaching;
 /// @param stories which of the candidate's stories fit; empty if the question doesn't ask for one
 /// @param followUps those that were asked, and then the other prepared ones
 /// @param stages how long each one took; may be empty
-/// @param open whether to expand the comparison, because an older round has nothing else to show
+/// @param open whether to expand the comparison, because a round without a reader has nothing else to show
 /// @param example a strong story for a similar question
 /// @param rewrite the candidate's story, as a model reordered it
 public record RoundDebriefSection(
@@ -73,7 +73,7 @@ public record RoundDebriefSection(
                                 .orElse(notes.followUps())),
                 lines,
                 stages(mock, advice.round(), item),
-                !round.plan().rules().hasReaders()
+                !round.plan().reader()
                         && score.isEmpty()
                         && (item.index() == 0 || !item.written().isBlank()),
                 mock.question(item).flatMap(mock.app().interview()::example).map(StoryExampleView::new),

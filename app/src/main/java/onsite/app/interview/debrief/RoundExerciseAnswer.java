@@ -37,7 +37,7 @@ record RoundExerciseAnswer(MockUserContext mock, RoundState round, RoundExercise
     }
 
     private Optional<Answer> answer() {
-        if (!item.isProblem() && item.rules().wantsExplanations()) {
+        if (!item.isProblem()) {
             Optional<Brief> brief = mock.brief(round, item);
             if (brief.isPresent()) {
                 return Optional.of(explanation(brief.get()));
@@ -71,7 +71,7 @@ record RoundExerciseAnswer(MockUserContext mock, RoundState round, RoundExercise
     /// A model counts its own help, so the reader counts it again.
     private Optional<Answer> independence() {
         InterviewConversation whole = InterviewConversation.of(mock, round, item);
-        if (!item.rules().countsHelp() || whole.lines().stream().noneMatch(ConversationLine::byModel)) {
+        if (!round.plan().binding() || whole.lines().stream().noneMatch(ConversationLine::byModel)) {
             return Optional.empty();
         }
         return mock.brief(round, item)
@@ -122,7 +122,7 @@ record RoundExerciseAnswer(MockUserContext mock, RoundState round, RoundExercise
                 new ArrayList<>(all.stream().limit(Math.max(1, messages)).toList());
         Line last = whole.pending();
         boolean isOpen = messages > 0 && !whole.hasAnsweredPending();
-        if (isOpen && new FollowUpAnswers(item).isOwed(last.move())) {
+        if (isOpen && round.plan().binding() && new FollowUpAnswers(item).isOwed(last.move())) {
             answered.add(Exchange.ignored(last.words()));
         }
         return answered;

@@ -41,7 +41,7 @@ public record RoundSubjects(MockContext mocks, List<RoomAnswerSource> rooms, Spe
         return SessionId.of(id)
                 .flatMap(mock.sessions()::round)
                 .filter(round -> round.ended()
-                        && round.plan().rules().hasReaders()
+                        && round.plan().reader()
                         && !round.isRetry()
                         && !round.plan().isAssessment())
                 .map(round -> new Subject(
@@ -58,12 +58,12 @@ public record RoundSubjects(MockContext mocks, List<RoomAnswerSource> rooms, Spe
                 .filter(subject -> !subject.answers().isEmpty());
     }
 
-    /// Older rounds never made their strong answers wait, so they keep their follow-up questions.
+    /// A round whose strong answers don't wait keeps its follow-up questions.
     private static Optional<Instant> advisedAt(UserContext user, RoundState round) {
         return user.journal()
                 .entries(RoundEntries.ADVICE)
                 .find(round.id().text())
-                .filter(_ -> round.plan().rules().withholdsAnswers())
+                .filter(_ -> round.plan().binding())
                 .map(JournalEntry::addedAt);
     }
 

@@ -11,6 +11,7 @@ import onsite.app.interview.mock.MockUserContext;
 import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.rounds.RoundPlan;
 import onsite.app.platform.store.SessionId;
+import onsite.app.platform.text.RecordJson;
 import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.Member;
 import onsite.app.platform.web.PageLayout.Section;
@@ -109,7 +110,7 @@ record InvitePages(SharedRoundAccess rounds) implements Routes {
                         mock.user().person(),
                         name,
                         interviews,
-                        plan.withFriend().json().toString(),
+                        RecordJson.write(plan.withFriend()),
                         plan.type() == RoundType.DESIGN
                                 ? RoundWithFriend.DRAWING
                                 : mock.user()

@@ -1,26 +1,26 @@
 package onsite.app.interview.friend;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import io.javalin.http.Context;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import onsite.app.interview.mock.MockContext;
 import onsite.app.interview.mock.MockSessionService;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.refusal.RefusalException;
 import onsite.app.platform.refusal.RefusalReason;
 import onsite.app.platform.refusal.Refusals;
+import onsite.app.platform.rounds.MockEvent;
 import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.MockEventLog.Event;
-import onsite.app.platform.rounds.MockEventLog.Kind;
 import onsite.app.platform.rounds.RoundExerciseState;
+import onsite.app.platform.rounds.RoundPlan;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.store.Journal;
 import onsite.app.platform.store.SessionId;
-import onsite.app.platform.text.Json;
+import onsite.app.platform.text.RecordJson;
 
 /// Access control for rounds with a friend: who gets in, and in which role. All state is in the database, so any server
 /// can handle any request.
@@ -109,11 +109,10 @@ record SharedRoundAccess(MockContext mocks) {
 
     private static List<Event> unbegun(RoundInviteLink link) {
         try {
-            JsonNode plan = Json.MAPPER.readTree(link.plan());
             return List.of(
-                    new Event(link.id(), 0, Kind.ROUND, plan, link.at()),
-                    new Event(link.id(), 1, Kind.PAUSED, Json.MAPPER.createObjectNode(), link.at()));
-        } catch (JsonProcessingException e) {
+                    new Event(link.id(), 0, RecordJson.read(link.plan(), RoundPlan.class), link.at()),
+                    new Event(link.id(), 1, new MockEvent.Paused(OptionalInt.empty()), link.at()));
+        } catch (IllegalArgumentException _) {
             return List.of();
         }
     }

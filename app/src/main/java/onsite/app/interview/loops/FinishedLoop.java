@@ -100,7 +100,7 @@ record FinishedLoop(MockUserContext mock, InterviewLoopState loop, List<RoundSta
                 .toList();
     }
 
-    /// Earlier versions decided by the latest tries, and such a decision stays.
+    /// A decision that was stored for the latest tries stays.
     private Optional<HiringDecision> storedForLatestTries() {
         return loop.replaced().isEmpty()
                 ? Optional.empty()

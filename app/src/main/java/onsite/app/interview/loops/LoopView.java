@@ -152,8 +152,7 @@ public record LoopView(MockUserContext mock, InterviewLoopState loop, List<Round
     /// A note that rounds need a reader; empty if none does, or once it's over.
     public String friend() {
         boolean words = loop.loop().rounds().stream()
-                .anyMatch(round ->
-                        RoundPlan.of(loop.id(), round).withCurrentRules().needsReader());
+                .anyMatch(round -> RoundPlan.of(loop.id(), round).needsReader());
         return !words || isOver()
                 ? ""
                 : "Onsite can't grade your words by itself. For a decision, get feedback after each round, from a language model, any chat, or a friend. Without it, you can still go through your stories yourself.";

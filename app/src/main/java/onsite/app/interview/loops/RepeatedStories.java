@@ -75,7 +75,7 @@ record RepeatedStories(MockUserContext mock, List<RoundState> rounds) {
     /// The longest message about a question that asks for a story, whether typed, spoken or added after the round.
     private Optional<String> story(RoundState round, RoundExerciseState item) {
         var question = mock.question(item).filter(Story::isAskedFor);
-        if (question.isEmpty() || !round.plan().rules().hasReaders()) {
+        if (question.isEmpty() || !round.plan().reader()) {
             return Optional.empty();
         }
         List<String> messages = new ArrayList<>();

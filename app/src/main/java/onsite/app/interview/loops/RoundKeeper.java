@@ -1,6 +1,7 @@
 package onsite.app.interview.loops;
 
 import java.util.List;
+import onsite.app.interview.advice.AdviceService;
 import onsite.app.interview.conversation.TranscriptKeeper;
 import onsite.app.interview.mock.MockContext;
 import onsite.app.interview.mock.MockSessionService;
@@ -10,9 +11,10 @@ import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.store.PersonId;
 
-/// Stores what no page has asked for yet: the results and lines of a person's rounds, and the decisions of their
+/// Stores what no page has asked for yet: the results, lines and advice of a person's rounds, and the decisions of
+/// their
 /// finished loops.
-public record RoundKeeper(MockContext mocks, PersonId person) {
+public record RoundKeeper(MockContext mocks, AdviceService advice, PersonId person) {
     public void keepAll() {
         MockSessionService sessions = mocks.sessions().of(person);
         List<RoundState> rounds = sessions.all();
@@ -27,13 +29,14 @@ public record RoundKeeper(MockContext mocks, PersonId person) {
         rounds.stream()
                 .filter(round -> !round.plan().shared() && !round.plan().isAssessment())
                 .forEach(this::keepLines);
+        rounds.forEach(round -> advice.keep(mock(), round));
     }
 
     private void keepLines(RoundState round) {
         MockUserContext mock = mock();
         for (RoundExerciseState item : round.items()) {
             if (round.ended() || item.index() <= round.item()) {
-                new TranscriptKeeper(mock, round, item).convertIfNew();
+                new TranscriptKeeper(mock, round, item).saveIfNew();
             }
         }
     }

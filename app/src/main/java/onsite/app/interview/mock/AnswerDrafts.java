@@ -4,10 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import onsite.app.platform.rounds.MockEvent;
-import onsite.app.platform.rounds.MockEventCodec;
 import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.MockEventLog.Event;
-import onsite.app.platform.rounds.MockEventLog.Kind;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.store.Draft;
@@ -51,7 +49,7 @@ public record AnswerDrafts(Journal journal) {
             List<Event> events = new MockEventLog(journal).of(id);
             RoundState.of(events).filter(round -> !round.ended()).ifPresent(round -> {
                 for (Event each : drafted(round, events, journal.drafts().under(places(id)))) {
-                    new MockEventLog(journal).append(id, each.kind(), each.body(), each.at());
+                    new MockEventLog(journal).append(id, each.body(), each.at());
                 }
             });
         });
@@ -69,8 +67,7 @@ public record AnswerDrafts(Journal journal) {
                     events.add(new Event(
                             round.id(),
                             stored.size() + events.size(),
-                            Kind.NOTES,
-                            MockEventCodec.body(notes),
+                            notes,
                             draft.at().isAfter(last.at()) ? draft.at() : last.at()));
                 }
             }

@@ -13,9 +13,7 @@ import onsite.app.platform.rounds.FirstSight;
 import onsite.app.platform.rounds.InterviewLoopPlan;
 import onsite.app.platform.rounds.InterviewLoopState;
 import onsite.app.platform.rounds.MockEvent;
-import onsite.app.platform.rounds.MockEventCodec;
 import onsite.app.platform.rounds.MockEventLog;
-import onsite.app.platform.rounds.MockEventLog.Kind;
 import onsite.app.platform.rounds.MockRoundLinker;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundPlan;
@@ -76,9 +74,8 @@ public record MockSessionService(
     /// The loop that an interviewer's link points to.
     public Optional<InterviewLoopState> behind(SessionId link) {
         return log().of(link).stream()
-                .filter(event -> event.kind() == Kind.LINK)
                 .findFirst()
-                .flatMap(event -> MockEventCodec.read(event, MockEvent.Link.class))
+                .flatMap(event -> event.as(MockEvent.Link.class))
                 .flatMap(it -> loop(it.loop()));
     }
 
@@ -103,15 +100,18 @@ public record MockSessionService(
 
     /// The rounds that belong to no loop, newest first.
     public List<RoundState> singles(int limit) {
-        return log().startingWith(Kind.ROUND).reversed().stream()
-                .filter(events -> !MockEventCodec.namesLoop(events.getFirst()))
+        return log().startingWith(RoundPlan.class).reversed().stream()
+                .filter(events -> events.getFirst()
+                        .as(RoundPlan.class)
+                        .flatMap(RoundPlan::loop)
+                        .isEmpty())
                 .limit(limit)
                 .flatMap(events -> RoundState.of(events).stream())
                 .toList();
     }
 
     public List<InterviewLoopState> loops(int limit) {
-        return log().startingWith(Kind.LOOP).reversed().stream()
+        return log().startingWith(InterviewLoopPlan.class).reversed().stream()
                 .limit(limit)
                 .flatMap(events -> InterviewLoopState.of(events).stream())
                 .toList();
@@ -119,7 +119,7 @@ public record MockSessionService(
 
     public SessionId begin(RoundPlan plan) {
         SessionId id = SessionId.next(random);
-        append(id, plan.foreseeing(foreseen.apply(plan.type())).withCurrentRules());
+        append(id, plan.foreseeing(foreseen.apply(plan.type())));
         return id;
     }
 
@@ -199,13 +199,13 @@ public record MockSessionService(
 
     /// Oldest first.
     public List<RoundState> all() {
-        return log().startingWith(Kind.ROUND).stream()
+        return log().startingWith(RoundPlan.class).stream()
                 .flatMap(events -> RoundState.of(events).stream())
                 .toList();
     }
 
     private int append(SessionId session, MockEvent event) {
-        return MockEventCodec.append(log(), session, event, clock.instant());
+        return log().append(session, event, clock.instant());
     }
 
     /// Notifies the loop's viewers of a change, such as a new verdict.

@@ -1,8 +1,6 @@
 package onsite.app.interview.retry;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import onsite.app.interview.advice.ExerciseTimeline;
@@ -11,10 +9,8 @@ import onsite.app.interview.mock.CodeSnapshots;
 import onsite.app.interview.mock.MockUserContext;
 import onsite.app.platform.answers.RoomAnswerSource;
 import onsite.app.platform.rounds.MockEvent;
-import onsite.app.platform.rounds.MockEventCodec;
 import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.MockEventLog.Event;
-import onsite.app.platform.rounds.MockEventLog.Kind;
 import onsite.app.platform.rounds.RoundEntries;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundPlan;
@@ -30,7 +26,8 @@ import onsite.interviewer.SavedLines;
 record RoundFork(MockUserContext mock, RoundState round, Instant moment) {
 
     /// These are stored right after the message that caused them.
-    private static final Set<Kind> CONSEQUENCES = EnumSet.of(Kind.STAGE, Kind.CONFIRMED, Kind.WITHDRAWN);
+    private static final Set<Class<? extends MockEvent>> CONSEQUENCES =
+            Set.of(MockEvent.Stage.class, MockEvent.Confirmed.class, MockEvent.Withdrawn.class);
 
     private Journal journal() {
         return mock.user().journal();
@@ -41,8 +38,8 @@ record RoundFork(MockUserContext mock, RoundState round, Instant moment) {
         SessionId id = SessionId.next(mock.app().random());
         List<Event> kept = kept();
         for (Event event : kept) {
-            JsonNode body = event.seq() == 0 ? MockEventCodec.withoutLoop(event) : event.body();
-            new MockEventLog(journal()).append(id, event.kind(), body, event.at());
+            MockEvent body = event.body() instanceof RoundPlan plan ? plan.withoutLoop() : event.body();
+            new MockEventLog(journal()).append(id, body, event.at());
         }
         RoundState fork = markAsRetry(id);
         for (RoundExerciseState item : fork.items()) {
@@ -70,11 +67,11 @@ record RoundFork(MockUserContext mock, RoundState round, Instant moment) {
     }
 
     private RoundState markAsRetry(SessionId id) {
-        MockEventCodec.append(
-                new MockEventLog(journal()),
-                id,
-                new MockEvent.Retried(round.id(), moment.toEpochMilli()),
-                mock.app().now());
+        new MockEventLog(journal())
+                .append(
+                        id,
+                        new MockEvent.Retried(round.id(), moment.toEpochMilli()),
+                        mock.app().now());
         return mock.sessions().round(id).orElseThrow();
     }
 
@@ -82,7 +79,7 @@ record RoundFork(MockUserContext mock, RoundState round, Instant moment) {
         List<Event> events = new MockEventLog(journal()).of(round.id());
         int end = 1;
         while (events.get(end).at().isBefore(moment)
-                || CONSEQUENCES.contains(events.get(end).kind())) {
+                || CONSEQUENCES.contains(events.get(end).body().getClass())) {
             end++;
         }
         while (leadsUpToMessage(events, end - 1)) {
@@ -94,13 +91,13 @@ record RoundFork(MockUserContext mock, RoundState round, Instant moment) {
     /// The text in the answer box, and the first pieces of a spoken message, are part of the message.
     private boolean leadsUpToMessage(List<Event> events, int seq) {
         Event event = events.get(seq);
-        if (event.kind() == Kind.WITHDRAWN) {
+        if (event.body() instanceof MockEvent.Withdrawn) {
             return leadsUpToMessage(events, seq - 1);
         }
-        boolean isMessage = event.kind() == Kind.ASKED || event.kind() == Kind.APPROACH;
+        boolean isMessage = event.body() instanceof MockEvent.Asked || event.body() instanceof MockEvent.Approach;
         boolean isReplaced = isMessage && round.items().stream().noneMatch(item -> item.hasMessage(seq));
         return isReplaced
-                || MockEventCodec.read(event, MockEvent.Notes.class)
+                || event.as(MockEvent.Notes.class)
                         .filter(notes -> !notes.text().isEmpty())
                         .isPresent();
     }

@@ -50,7 +50,7 @@
       <button>Try another problem</button>
     </form>
     @endif
-    @if(!view.round().notice().isEmpty())<p class="hint-line" id="new-rules">${view.round().notice()}</p>@endif
+    
     @if(conversation.isListening())<p class="hint-line" id="listening">The interviewer is listening.</p>@endif
     @if(!conversation.failure().isEmpty())<p class="hint-line" id="model-failure">${conversation.failure()} The interview goes on with the built-in interviewer.</p>@endif
   </div>

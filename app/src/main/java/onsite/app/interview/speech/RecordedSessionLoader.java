@@ -20,12 +20,11 @@ import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.rounds.MockEvent;
-import onsite.app.platform.rounds.MockEventCodec;
 import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.RoundExerciseState;
+import onsite.app.platform.rounds.RoundPlan;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.rounds.Transcript;
-import onsite.app.platform.session.EventCodec;
 import onsite.app.platform.session.SessionEventLog;
 import onsite.app.platform.store.JournalEntry;
 import onsite.app.platform.store.JournalEntryKind;
@@ -41,18 +40,18 @@ import onsite.exercise.Verdict;
 import onsite.exercise.interview.Question;
 import onsite.exercise.interview.RoundType;
 import onsite.localmodels.speech.TimeRange;
-import onsite.systemdesign.session.DesignPhase;
+import onsite.systemdesign.session.DesignEvent;
 
 /// Reads an [RecordedSession] from a person's journal. A subject is the id of a round, or of a story or a
 /// question, such as `question:led-a-project`.
 record RecordedSessionLoader(AppContext app, UserContext user) {
-    private static final Set<MockEventLog.Kind> CLOCK = Set.of(
-            MockEventLog.Kind.ROUND,
-            MockEventLog.Kind.PAUSED,
-            MockEventLog.Kind.RESUMED,
-            MockEventLog.Kind.ITEM,
-            MockEventLog.Kind.EXTRA,
-            MockEventLog.Kind.ENDED);
+    private static final Set<Class<? extends MockEvent>> CLOCK = Set.of(
+            RoundPlan.class,
+            MockEvent.Paused.class,
+            MockEvent.Resumed.class,
+            MockEvent.Moved.class,
+            MockEvent.Extra.class,
+            MockEvent.Ended.class);
 
     Optional<RoundState> round(String subject) {
         return SessionId.of(subject).flatMap(id -> RoundState.of(new MockEventLog(user.journal()).of(id)));
@@ -105,8 +104,9 @@ record RecordedSessionLoader(AppContext app, UserContext user) {
 
     RecordedSession of(RoundState round) {
         List<MockEventLog.Event> log = new MockEventLog(user.journal()).of(round.id());
-        List<MockEventLog.Event> turns =
-                log.stream().filter(event -> CLOCK.contains(event.kind())).toList();
+        List<MockEventLog.Event> turns = log.stream()
+                .filter(event -> CLOCK.contains(event.body().getClass()))
+                .toList();
         List<Leg> legs = new ArrayList<>();
         Map<Integer, List<TimeRange>> times = new HashMap<>();
         for (int i = 0; i < turns.size(); i++) {
@@ -158,7 +158,7 @@ record RecordedSessionLoader(AppContext app, UserContext user) {
 
     private Optional<Event> event(MockEventLog.Event event, RoundState round, List<Leg> legs, List<Part> parts) {
         long at = onClock(event.at(), legs);
-        return MockEventCodec.read(event).flatMap(read -> switch (read) {
+        return switch (event.body()) {
             case MockEvent.Approach _ -> Optional.of(new Event(at, "You explained your approach.", ""));
             case MockEvent.Hint _ -> Optional.of(new Event(at, "You got a hint.", ""));
             case MockEvent.Paused _ -> Optional.of(new Event(at, "You paused the round.", ""));
@@ -171,7 +171,7 @@ record RecordedSessionLoader(AppContext app, UserContext user) {
             case MockEvent.Submitted sent ->
                 Optional.of(judged(sent.submission(), at, "You submitted your code", "A submission"));
             default -> Optional.empty();
-        });
+        };
     }
 
     /// Such an exercise's runs are Onsite's own checks.
@@ -199,25 +199,22 @@ record RecordedSessionLoader(AppContext app, UserContext user) {
     /// The steps of a system design interview, whose address ends with its id.
     private Stream<Event> inOwnRoom(RoundExerciseState item, List<Leg> legs) {
         return SubmissionId.of(item.room().substring(item.room().lastIndexOf('/') + 1))
-                .flatMap(new SessionEventLog(
-                        user.journal(),
-                        JournalEntryKind.of(LinkedKind.DESIGN_INTERVIEW.word(), JournalEntryKind.Fields.class))::find)
+                .flatMap(
+                        new SessionEventLog<>(
+                                user.journal(),
+                                JournalEntryKind.of(LinkedKind.DESIGN_INTERVIEW.word(), DesignEvent.class))::find)
                 .stream()
-                .flatMap(talk -> EventCodec.of(DesignStep.class, "do").read(talk).stream())
-                .map(step -> new Event(onClock(step.at(), legs), words(step.event()), ""));
+                .flatMap(talk -> talk.events().stream())
+                .flatMap(step ->
+                        words(step.event()).map(words -> new Event(onClock(step.at(), legs), words, "")).stream());
     }
 
-    /// The parts of [onsite.systemdesign.session.DesignEvent] that a recording shows.
-    private sealed interface DesignStep {
-        record Run() implements DesignStep {}
-
-        record Go(DesignPhase step) implements DesignStep {}
-    }
-
-    private static String words(DesignStep step) {
+    private static Optional<String> words(DesignEvent step) {
         return switch (step) {
-            case DesignStep.Run _ -> "You ran your design.";
-            case DesignStep.Go go -> "You moved on to “" + go.step().label() + "”.";
+            case DesignEvent.Run _ -> Optional.of("You ran your design.");
+            case DesignEvent.Go go ->
+                Optional.of("You moved on to “" + go.step().label() + "”.");
+            default -> Optional.empty();
         };
     }
 

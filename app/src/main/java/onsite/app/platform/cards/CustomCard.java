@@ -8,7 +8,10 @@ import onsite.app.platform.store.erasure.CardLinks;
 /// A card that the candidate wrote or imported, in Markdown.
 ///
 /// @param deck the name of the deck that it was imported with
-public record CustomCard(String question, String answer, Optional<String> deck) implements CardLinks.InDeck {
+/// @param words its bare text, if an import has to recognize it by that, and not by its id
+
+public record CustomCard(String question, String answer, Optional<String> deck, Optional<String> words)
+        implements CardLinks.InDeck {
     public static final JournalEntryKind<CustomCard> KIND =
             JournalEntryKind.of("own-card", CustomCard.class, Trait.WRITTEN);
 
@@ -16,6 +19,10 @@ public record CustomCard(String question, String answer, Optional<String> deck) 
 
     /// The name for the cards without a deck.
     public static final String WRITTEN_DECK = "Your cards";
+
+    public CustomCard(String question, String answer, Optional<String> deck) {
+        this(question, answer, deck, Optional.empty());
+    }
 
     public CustomCard {
         if (question.isBlank() || answer.isBlank() || Math.max(question.length(), answer.length()) > CHARACTERS_MAX) {

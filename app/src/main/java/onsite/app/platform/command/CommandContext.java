@@ -41,6 +41,7 @@ import onsite.exercise.ExerciseId;
 import onsite.exercise.Grader;
 import onsite.exercise.Language;
 import onsite.localmodels.models.ModelStore;
+import onsite.migrations.Migrations;
 import onsite.runner.ProgramRunner;
 import onsite.runner.ProgramRunnerSettings;
 import onsite.runner.sandbox.HostFailure;
@@ -75,7 +76,12 @@ public record CommandContext(
 
     /// Opens the database in the data folder. The caller closes it.
     public Store openStore() {
-        return Store.open(home().database());
+        return Store.open(home().database(), migrations());
+    }
+
+    /// Converts older data, with this content.
+    public Migrations migrations() {
+        return new Migrations(new ContentForMigrations(this));
     }
 
     public Instant now() {

@@ -108,7 +108,7 @@ public record UserContext(
     public Optional<ReadingView> pendingFollowUps(ExerciseId exercise) {
         return lock.everyRound(exercise).stream()
                 .filter(round -> round.ended()
-                        && round.plan().rules().withholdsAnswers()
+                        && round.plan().binding()
                         && round.interviewer().isEmpty())
                 .filter(round -> journal.entries(RoundEntries.ADVICE)
                         .find(round.id().text())

@@ -11,7 +11,7 @@
 ///   [onsite.app.platform.editor.EditorAdapter] from [ExerciseType#code]. If it's a timed session, return a
 ///   [onsite.app.platform.session.SessionType] from [ExerciseType#session].
 /// - Describe its results as an [onsite.app.platform.report.Report], which both the page and the terminal show.
-///   A new record of [onsite.exercise.Evidence] needs a case in [onsite.app.platform.compat.JudgementEncoding].
+///   A new record of [onsite.exercise.Evidence] is listed in [onsite.app.platform.text.JudgementJson].
 /// - For an interviewer in its mock rounds, return an [InterviewAdapter] from [ExerciseType#interview].
 ///   [ExerciseScript] combines it with the editor's hints and the exercise's [BriefFile].
 /// - Add a line to `FeatureRegistry.java`.

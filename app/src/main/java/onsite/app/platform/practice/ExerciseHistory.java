@@ -44,7 +44,7 @@ record ExerciseHistory(
         Optional<PracticeEntry> imported = Optional.empty();
         boolean hasVerdict = all.stream().anyMatch(dated -> isImportedVerdict(dated.done()));
         for (ClockSkewCorrection.Dated dated : all) {
-            PracticeEntry done = dated.done().unjudgedIfMisfit(); // older versions stored those as failures
+            PracticeEntry done = dated.done();
             // A verdict replaces the candidate's word. A Judge Error is neither.
             boolean isWord = done.isListed() && !hasVerdict;
             if (done.wasImported() && !isImportedVerdict(done) && !isWord) {

@@ -21,8 +21,7 @@ import onsite.exercise.ExerciseId;
 /// @param opened the ids of those, and of the worked designs that they chose to read despite the warning
 public record LessonProgress(
         LessonCatalog catalog, Map<String, LocalDate> finished, Set<String> opened, PracticeSnapshot practiced) {
-    /// The journal's text for a lesson that counts as practice time. Worked designs lack it, and so do lessons
-    /// from earlier versions, whose days keep their totals.
+    /// The journal's text for a lesson that counts as practice time. Worked designs lack it.
     public static final String COUNTED = "counted";
 
     /// The journal's text for a worked design that they've opened, but haven't marked as read.

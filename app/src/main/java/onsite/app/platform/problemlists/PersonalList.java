@@ -2,6 +2,7 @@ package onsite.app.platform.problemlists;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import onsite.app.platform.registry.CustomExercise;
 import onsite.app.platform.store.JournalEntryKind;
 import onsite.app.platform.store.JournalEntryKind.Trait;
@@ -12,15 +13,15 @@ import onsite.exercise.Slug;
 ///
 /// @param text as pasted
 /// @param problems the slugs of those that Onsite recognized, in order
-/// @param missing names those that Onsite doesn't have. Lists from earlier versions also have unrecognized lines here.
-/// @param details one for each of the missing; lists from earlier versions have none
+/// @param missing names those that Onsite doesn't have.
+/// @param details one for each of the missing
 /// @param byFrequency whether the candidate chose to sort it by its frequency column; empty if they made no choice
 public record PersonalList(
         String name,
         String text,
         List<String> problems,
         List<String> missing,
-        Optional<List<Detail>> details,
+        List<Detail> details,
         Optional<Boolean> byFrequency) {
     public static final JournalEntryKind<PersonalList> KIND =
             JournalEntryKind.of("own-list", PersonalList.class, Trait.WRITTEN, Trait.COUNTED_BY_ID);
@@ -40,13 +41,21 @@ public record PersonalList(
     }
 
     public PersonalList(String name, String text, List<String> problems, List<String> missing) {
-        this(name, text, problems, missing, Optional.empty(), Optional.empty());
+        this(
+                name,
+                text,
+                problems,
+                missing,
+                IntStream.range(0, missing.size())
+                        .mapToObj(i -> new Detail(problems.size() + i, "", Optional.empty()))
+                        .toList(),
+                Optional.empty());
     }
 
     public PersonalList {
-        details = details.map(List::copyOf);
-        if (details.isPresent() && details.get().size() != missing.size()) {
-            throw new IllegalArgumentException("a list needs details for all its missing problems, or for none");
+        details = List.copyOf(details);
+        if (details.size() != missing.size()) {
+            throw new IllegalArgumentException("a list needs details for all its missing problems");
         }
         problems = List.copyOf(problems);
         missing = List.copyOf(missing);

@@ -102,17 +102,9 @@ public record ProblemList(String id, String name, Kind kind, Set<Slug> problems,
 
     private static Section section(PersonalList list) {
         List<ListedProblem> rows = ours(list.problems().stream().map(Slug::new));
-        if (list.details().isEmpty()) {
-            // Earlier versions also stored the lines that they didn't recognize, word for word.
-            Set<String> lines = list.text().lines().map(String::strip).collect(Collectors.toSet());
-            list.missing().stream()
-                    .map(name -> MissingProblem.named(name, "", Optional.empty()))
-                    .filter(problem -> problem.number() > 0 || !lines.contains(problem.title()))
-                    .forEach(rows::add);
-            return new Section("", rows);
-        }
+
         for (int i = 0; i < list.missing().size(); i++) {
-            PersonalList.Detail detail = list.details().get().get(i);
+            PersonalList.Detail detail = list.details().get(i);
             rows.add(
                     Math.min(detail.place(), rows.size()),
                     MissingProblem.named(list.missing().get(i), detail.link(), detail.difficulty()));

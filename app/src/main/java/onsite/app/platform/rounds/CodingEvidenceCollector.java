@@ -62,10 +62,10 @@ record CodingEvidenceCollector(
                         each.seq(),
                         List.of(new Plan(
                                 item.at(each.seq()),
-                                item.isClear(each) || item.rules().creditsUnclear(each),
-                                item.isClear(each),
+                                each.hasWords(),
+                                each.hasWords(),
                                 each.costs().statedTime(),
-                                claimedSpace(item, each.costs(), problem)))));
+                                claimedSpace(each.costs(), problem)))));
         for (RoundObservations.Entry each : item.observations().all()) {
             StoredObservation noted = each.noted();
             if (noted.counts() && noted.about() != StoredObservation.About.DRY_RUN) {
@@ -76,7 +76,7 @@ record CodingEvidenceCollector(
                                 explains,
                                 explains,
                                 noted.costs().statedTime(),
-                                claimedSpace(item, noted.costs(), problem)));
+                                claimedSpace(noted.costs(), problem)));
             }
         }
         return plans.values().stream().flatMap(List::stream).toList();
@@ -96,14 +96,12 @@ record CodingEvidenceCollector(
     }
 
     /// A claim in the candidate's own variables, such as O(amount), gets the benefit of the doubt.
-    private static Optional<StatedCost> claimedSpace(RoundExerciseState item, Costs claim, Problem problem) {
-        if (!item.rules().checksSpace() || claim.space().isEmpty()) {
+    private static Optional<StatedCost> claimedSpace(Costs claim, Problem problem) {
+        if (claim.space().isEmpty()) {
             return Optional.empty();
         }
         Optional<StatedCost> read = claim.statedSpace();
-        return read.isEmpty() && item.rules().readsOwnVariables()
-                ? Optional.of(ComplexityGoal.of(problem).assumeSpace(claim.space()))
-                : read;
+        return read.isEmpty() ? Optional.of(ComplexityGoal.of(problem).assumeSpace(claim.space())) : read;
     }
 
     /// A judgement as evidence for the points.

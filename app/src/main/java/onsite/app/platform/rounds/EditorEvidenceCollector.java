@@ -35,9 +35,7 @@ record EditorEvidenceCollector(RoundSubmissions submissions, RoundTimeline timel
         Duration took = timeline.usedUntil(round, at);
         boolean readSolution = timeline.hadReadSolution(round, item, at);
         List<Integer> hints = timeline.hints(round, item, at);
-        if (!item.rules().countsHelp()) {
-            return new EditorExerciseScore.Solved(took, readSolution, hints);
-        }
+
         long stages = submissions.judged(round, item).stream()
                 .map(each -> each.submission().exercise())
                 .distinct()

@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.app.platform.attempts.HintLog;
 import onsite.app.platform.attempts.PracticeEntryLog;
-import onsite.app.platform.compat.RuleVersion;
 import onsite.app.platform.lessons.Lesson;
 import onsite.app.platform.lessons.LessonEntries;
 import onsite.app.platform.registry.ExerciseNote;
@@ -94,9 +93,7 @@ public record FirstSight(Journal journal, MockRoundHistory history, RoundResults
     }
 
     private Optional<Outcome> outcome(RoundState round) {
-        // Earlier versions promised that a round without a vote wouldn't count, and a friend may never grade theirs.
-        RuleVersion promised = round.ended() ? round.plan().rules() : round.beganUnder();
-        boolean needsVote = promised.countsWithoutVote() && !round.items().isEmpty();
+        boolean needsVote = round.plan().binding() && !round.items().isEmpty();
         Optional<Outcome> unfinished = needsVote ? Optional.of(Outcome.UNFINISHED) : Optional.empty();
         if (!round.ended()) {
             return results.scorer().wasNeverEntered(round) ? Optional.empty() : unfinished;

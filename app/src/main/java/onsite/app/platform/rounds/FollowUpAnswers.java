@@ -21,18 +21,15 @@ public record FollowUpAnswers(RoundExerciseState item) {
     }
 
     private boolean hadTime() {
-        return item.rules().expectsLastAnswers()
-                && item.used()
-                                .plus(TIME_TO_ANSWER)
-                                .compareTo(Duration.ofMinutes(item.plan().minutes()))
-                        < 0;
+        return item.used()
+                        .plus(TIME_TO_ANSWER)
+                        .compareTo(Duration.ofMinutes(item.plan().minutes()))
+                < 0;
     }
 
     /// For a coding problem, where the interviewer follows the verdict with a question.
     boolean isIncomplete() {
-        if (!item.rules().expectsLastAnswers()) {
-            return false;
-        }
+
         if (item.asked().stream()
                 .anyMatch(each -> each.intent() == Intent.FOLLOW_UP && Declining.matches(each.text()))) {
             return true;

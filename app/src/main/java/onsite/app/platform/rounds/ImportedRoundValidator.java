@@ -15,14 +15,13 @@ public final class ImportedRoundValidator {
     /// @return the validation error; empty if the event is valid
     /// Implements [ExportArchive.EventCheck].
     public static Optional<String> check(String session, int seq, String json) {
-        MockEventLog.Happened happened = MockEventLog.KIND.read(json);
-        return complaint(
-                new MockEventLog.Event(new SessionId(session), seq, happened.kind(), happened.body(), Instant.EPOCH));
+        return complaint(new Event(
+                new SessionId(session), seq, MockEventLog.KIND.read(json).body(), Instant.EPOCH));
     }
 
     public static Optional<String> complaint(Event event) {
-        return switch (event.kind()) {
-            case ROUND ->
+        return switch (event.body()) {
+            case RoundPlan _ ->
                 RoundState.of(List.of(event)).isPresent()
                         ? first(event)
                         : Optional.of("the 'body' doesn't describe a round with a type, a 'number' from 1 to "
@@ -30,22 +29,22 @@ public final class ImportedRoundValidator {
                                 + " and up to "
                                 + RoundPlan.MINUTES_MAX
                                 + " 'minutes'");
-            case LOOP ->
+            case InterviewLoopPlan _ ->
                 InterviewLoopState.of(List.of(event)).isPresent()
                         ? first(event)
                         : Optional.of("the 'body' doesn't describe a loop of rounds");
-            case LINK -> MockEventCodec.read(event).isPresent() ? first(event) : Optional.of("'loop' must name a loop");
+            case MockEvent.Link _ -> first(event);
             default ->
                 event.seq() > 0
                         ? Optional.empty()
-                        : Optional.of(
-                                "a session can't begin with '" + event.kind().id() + "'");
+                        : Optional.of("a session can't begin with '"
+                                + event.body().getClass().getSimpleName() + "'");
         };
     }
 
     private static Optional<String> first(Event event) {
         return event.seq() == 0
                 ? Optional.empty()
-                : Optional.of("a '" + event.kind().id() + "' must have 'seq' 0");
+                : Optional.of("a '" + event.body().getClass().getSimpleName() + "' must have 'seq' 0");
     }
 }

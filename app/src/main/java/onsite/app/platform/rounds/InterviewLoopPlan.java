@@ -1,18 +1,16 @@
 package onsite.app.platform.rounds;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import onsite.app.platform.compat.LegacySpellings;
-import onsite.app.platform.rounds.MockEventCodec.Default;
 import onsite.app.platform.store.SessionId;
 import onsite.coach.mock.MockLoop;
 import onsite.coach.mock.MockLoop.LoopRound;
 import onsite.coach.mock.MockLoop.RoundExercise;
 import onsite.exercise.Difficulty;
+import onsite.exercise.ExerciseId;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.Level;
 import onsite.exercise.interview.LoopPhase;
@@ -34,12 +32,11 @@ public record InterviewLoopPlan(
             String name,
             int minutes,
 
-            @JsonInclude(JsonInclude.Include.NON_DEFAULT) @Default(0)
             int talkMinutes,
 
             int questions,
             boolean veto,
-            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean traced,
+            boolean traced,
             Optional<String> onlyFor,
             List<RoundType> also,
             List<Difficulty> difficulties,
@@ -70,7 +67,7 @@ public record InterviewLoopPlan(
             var round = new Round(
                     phase,
                     type,
-                    LegacySpellings.roundName(name),
+                    name,
                     Set.copyOf(also),
                     minutes,
                     questions,
@@ -85,19 +82,14 @@ public record InterviewLoopPlan(
         }
     }
 
-    record StoredExercise(
-            RoundType type,
-            String exercise,
-            Difficulty difficulty,
-            @Default(0) int minutes) {
+    record StoredExercise(RoundType type, ExerciseId exercise, Difficulty difficulty, int minutes) {
         static StoredExercise of(RoundExercise drawn) {
-            return new StoredExercise(drawn.type(), drawn.exercise().text(), drawn.difficulty(), (int)
+            return new StoredExercise(drawn.type(), drawn.exercise(), drawn.difficulty(), (int)
                     drawn.share().toMinutes());
         }
 
         RoundExercise drawn() {
-            return new RoundExercise(
-                    type, LegacySpellings.exercise(type, exercise), difficulty, Duration.ofMinutes(minutes));
+            return new RoundExercise(type, exercise, difficulty, Duration.ofMinutes(minutes));
         }
     }
 

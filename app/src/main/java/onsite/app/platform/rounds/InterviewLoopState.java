@@ -35,7 +35,7 @@ public record InterviewLoopState(
     public static Optional<InterviewLoopState> of(List<Event> events) {
         return events.stream()
                 .findFirst()
-                .flatMap(first -> MockEventCodec.read(first, InterviewLoopPlan.class))
+                .flatMap(first -> first.as(InterviewLoopPlan.class))
                 .flatMap(plan -> plan.loop().map(loop -> replay(plan, loop, events)));
     }
 
@@ -43,7 +43,7 @@ public record InterviewLoopState(
         Map<Integer, SessionId> rounds = new TreeMap<>();
         List<SessionId> replaced = new ArrayList<>();
         events.stream()
-                .flatMap(event -> MockEventCodec.read(event, MockEvent.Begun.class).stream())
+                .flatMap(event -> event.as(MockEvent.Begun.class).stream())
                 .filter(begun ->
                         begun.number() >= 1 && begun.number() <= loop.rounds().size())
                 .forEach(begun -> {

@@ -1,20 +1,16 @@
 package onsite.app.platform.rounds;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import onsite.app.platform.compat.RuleVersion;
-import onsite.app.platform.rounds.MockEventCodec.Default;
 import onsite.app.platform.store.SessionId;
 import onsite.app.platform.store.SubmissionId;
 import onsite.exercise.interview.Grade;
 import onsite.interviewer.Costs;
 import onsite.interviewer.Intent;
 
-/// An event of a mock round or loop. The components are the stored fields, so don't rename them; see [MockEventCodec].
+/// An event of a mock round or loop. The names of the records and their components are part of the data format.
 public sealed interface MockEvent
         permits RoundPlan, InterviewLoopPlan, MockEvent.Link, MockEvent.Begun, MockEvent.OfRound, MockEvent.OfItem {
     /// An interviewer's link, which is a session of its own.
@@ -32,18 +28,15 @@ public sealed interface MockEvent
 
     record Resumed(OptionalInt item) implements OfRound {}
 
-    /// @param rules [RuleVersion#format] of the version that ended it; empty before format 229
-    record Ended(OptionalInt item, OptionalInt rules) implements OfRound {
+    /// @param retraceable whether the code was stored at every turn, so that the candidate can go back to one
+    record Ended(OptionalInt item, boolean retraceable) implements OfRound {
         public Ended(OptionalInt item) {
-            this(item, OptionalInt.of(RuleVersion.CURRENT.format()));
+            this(item, true);
         }
     }
 
     /// The candidate guessed the vote, or a grade for each criterion.
-    record Predicted(
-            OptionalInt item,
-            Optional<Grade> guess,
-            @JsonInclude(Include.NON_EMPTY) Map<String, Grade> grades) implements OfRound {}
+    record Predicted(OptionalInt item, Optional<Grade> guess, Map<String, Grade> grades) implements OfRound {}
 
     /// @param grades by criterion
     /// @param by `interviewer` or `self`
@@ -75,7 +68,7 @@ public sealed interface MockEvent
     /// The candidate typed a message, or chose a clarifying question; see [RoundExerciseState.Asked].
     record Asked(
             int item,
-            @JsonInclude(Include.NON_EMPTY) String text,
+            String text,
             OptionalInt question,
             Optional<List<Integer>> maybe,
             Optional<Intent> intent,
@@ -105,13 +98,13 @@ public sealed interface MockEvent
             String text,
             String time,
             String space,
-            @JsonInclude(Include.NON_EMPTY) String timeAsSaid,
-            @JsonInclude(Include.NON_EMPTY) String spaceAsSaid,
-            @JsonInclude(Include.NON_DEFAULT) boolean offTopic,
+            String timeAsSaid,
+            String spaceAsSaid,
+
             Optional<InterviewerReply> reply)
             implements OfItem {
         public Approach(int item, String text, Costs costs, Optional<InterviewerReply> reply) {
-            this(item, text, costs.time(), costs.space(), costs.timeAsSaid(), costs.spaceAsSaid(), false, reply);
+            this(item, text, costs.time(), costs.space(), costs.timeAsSaid(), costs.spaceAsSaid(), reply);
         }
     }
 
@@ -129,19 +122,9 @@ public sealed interface MockEvent
     record Dismissed(int item, int message, int index) implements OfItem {}
 
     /// @param trace the code's steps on this input, in the candidate's words; may be empty
-    record Test(
-            int item,
-            String input,
-            String expected,
-            @JsonInclude(Include.NON_EMPTY) String trace) implements OfItem {}
+    record Test(int item, String input, String expected, String trace) implements OfItem {}
 
-    record Complexity(
-            int item,
-            String time,
-            String space,
-            @JsonInclude(Include.NON_EMPTY) String timeAsSaid,
-            @JsonInclude(Include.NON_EMPTY) String spaceAsSaid)
-            implements OfItem {
+    record Complexity(int item, String time, String space, String timeAsSaid, String spaceAsSaid) implements OfItem {
         public Complexity(int item, Costs costs) {
             this(item, costs.time(), costs.space(), costs.timeAsSaid(), costs.spaceAsSaid());
         }
@@ -157,5 +140,5 @@ public sealed interface MockEvent
     record Opened(int item, String address) implements OfItem {}
 
     /// The interview on that page ended.
-    record Scored(int item, @Default(0) int points, String headline, Optional<Grade> vote) implements OfItem {}
+    record Scored(int item, int points, String headline, Optional<Grade> vote) implements OfItem {}
 }

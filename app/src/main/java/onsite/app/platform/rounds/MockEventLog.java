@@ -1,20 +1,19 @@
 package onsite.app.platform.rounds;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import onsite.app.platform.store.Journal;
 import onsite.app.platform.store.JournalEntries;
 import onsite.app.platform.store.JournalEntryKind;
 import onsite.app.platform.store.SessionId;
 import onsite.app.platform.store.Store;
-import onsite.exercise.KebabCaseEnum;
 
-/// The event log of mock rounds and loops. Bodies stay as they were stored, so that an export loses no field;
-/// `onsite.app.platform.rounds.MockEvent` describes them.
+/// The event log of mock rounds and loops.
 public final class MockEventLog {
     public static final JournalEntryKind<Happened> KIND = JournalEntryKind.of("session", Happened.class);
 
@@ -26,62 +25,30 @@ public final class MockEventLog {
         this.events = journal.entries(KIND);
     }
 
-    /// The event type. The first three start a session; the others occur within one.
-    public enum Kind implements KebabCaseEnum {
-        ROUND,
-        LOOP,
-        LINK,
-        BEGUN,
-        STAGE,
-        ITEM,
-        ASKED,
-        SAID,
-        HINT,
-        APPROACH,
-        TEST,
-        COMPLEXITY,
-        RUN,
-        SUBMITTED,
-        NOTES,
-        PAUSED,
-        RESUMED,
-        ENDED,
-        PREDICTED,
-        GRADED,
-        OPENED,
-        SCORED,
-        WITHDRAWN,
-        CONFIRMED,
-        DISMISSED,
-        EXTRA,
-        RETRIED
-    }
-
-    /// @param body the kind-specific payload, a JSON object
-    public record Happened(Kind kind, JsonNode body) {
-        public Happened {
-            if (!body.isObject()) {
-                throw new IllegalArgumentException("an event has the body " + body);
-            }
-        }
-    }
+    /// An event as it's stored. Its name stands beside it, because a round has a `type` of its own.
+    public record Happened(
+            @JsonTypeInfo(
+                    use = JsonTypeInfo.Id.SIMPLE_NAME,
+                    include = JsonTypeInfo.As.EXTERNAL_PROPERTY,
+                    property = "kind")
+            MockEvent body) {}
 
     /// @param seq its zero-based position in the session
-    /// @param body the kind-specific payload, a JSON object
-    public record Event(SessionId session, int seq, Kind kind, JsonNode body, Instant at) {
-        public Event {
-            if (seq < 0 || !body.isObject()) {
-                throw new IllegalArgumentException("event " + seq + " of session " + session + " has the body " + body);
-            }
+    public record Event(SessionId session, int seq, MockEvent body, Instant at) {
+        /// Empty if it's of another type.
+        public <T extends MockEvent> Optional<T> as(Class<T> type) {
+            return Optional.of(body).filter(type::isInstance).map(type::cast);
         }
     }
 
     /// The event is durable when this returns.
-    public Event append(SessionId session, Kind kind, JsonNode body, Instant at) {
-        return store.write(events.person(), handle -> {
+    ///
+    /// @return its sequence number
+    public int append(SessionId session, MockEvent event, Instant at) {
+        return store.callInTransaction(events.person(), () -> {
             int seq = of(session).size();
-            Instant stored = events.append(session.text(), new Happened(kind, body), at);
-            return new Event(session, seq, kind, body, stored);
+            events.append(session.text(), new Happened(event), at);
+            return seq;
         });
     }
 
@@ -97,10 +64,10 @@ public final class MockEventLog {
         return events.newest();
     }
 
-    /// The events of every session that starts with this kind, oldest session first.
-    public List<List<Event>> startingWith(Kind kind) {
+    /// The events of every session that starts with this type, oldest session first.
+    public List<List<Event>> startingWith(Class<? extends MockEvent> type) {
         return sessions("order by at, n", Map.of()).stream()
-                .filter(events -> events.getFirst().kind() == kind)
+                .filter(events -> type.isInstance(events.getFirst().body()))
                 .toList();
     }
 
@@ -115,7 +82,7 @@ public final class MockEventLog {
         SessionId.of(row.id())
                 .ifPresent(id -> row.body().ifPresent(each -> {
                     List<Event> before = sessions.computeIfAbsent(id, _ -> new ArrayList<>());
-                    before.add(new Event(id, before.size(), each.kind(), each.body(), row.at()));
+                    before.add(new Event(id, before.size(), each.body(), row.at()));
                 }));
     }
 }

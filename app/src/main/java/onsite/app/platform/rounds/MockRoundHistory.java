@@ -45,7 +45,7 @@ public final class MockRoundHistory {
     synchronized List<InterviewLoopState> loops() {
         long newest = log.newest();
         if (newest != loopsSeen) {
-            loops = log.startingWith(MockEventLog.Kind.LOOP).stream()
+            loops = log.startingWith(InterviewLoopPlan.class).stream()
                     .flatMap(events -> InterviewLoopState.of(events).stream())
                     .toList();
             loopsSeen = newest;
@@ -112,7 +112,7 @@ public final class MockRoundHistory {
     private void refresh() {
         long newest = log.newest();
         if (newest != seen) {
-            List<RoundState> rounds = log.startingWith(MockEventLog.Kind.ROUND).stream()
+            List<RoundState> rounds = log.startingWith(RoundPlan.class).stream()
                     .flatMap(events -> RoundState.of(events).stream())
                     .toList();
             ended = rounds.stream()

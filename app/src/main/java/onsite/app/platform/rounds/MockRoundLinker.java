@@ -115,8 +115,7 @@ public record MockRoundLinker(
     /// Like [#withWords], for an interview that gets its vote without a reader, too.
     public DebriefView withOptionalWords(String round, DebriefView measured) {
         return find(round)
-                .filter(state -> state.plan().rules().wantsExplanations()
-                        && state.items().size() == 1)
+                .filter(state -> state.plan().reader() && state.items().size() == 1)
                 .map(state -> withRoundResult(state, measured))
                 .orElse(measured);
     }
@@ -150,6 +149,6 @@ public record MockRoundLinker(
     }
 
     private void add(SessionId round, MockEvent event) {
-        MockEventCodec.append(log, round, event, clock.instant());
+        log.append(round, event, clock.instant());
     }
 }

@@ -45,22 +45,6 @@ public final class ReadingStore {
         });
     }
 
-    /// Adds a tally to each older reading that has a vote. The new row is only a millisecond later than the old one, so
-    /// that in a merge it can't outrank a later reading, or bring back a deleted transcript.
-    public void addMissingTallies() {
-        for (JournalEntry<Reading> entry : entries.current()) {
-            if (entry.body().vote().isPresent() && entry.body().tally().isEmpty()) {
-                store.inTransaction(person, () -> addTally(entry.id()));
-            }
-        }
-    }
-
-    private void addTally(String subject) {
-        entries.find(subject)
-                .filter(stored -> !stored.removed())
-                .ifPresent(stored -> put(subject, stored.body().tallied(), Instant.EPOCH));
-    }
-
     /// Erases a reading's copy of a transcript, and keeps its vote.
     public void eraseSpoken(String subject, Instant at) {
         store.inTransaction(

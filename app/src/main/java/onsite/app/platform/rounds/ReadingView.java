@@ -161,7 +161,7 @@ public record ReadingView(String subject, Optional<Reading> reading, Role role) 
         long failed = read.assessments().stream()
                 .filter(each -> !each.vote().isForHiring())
                 .count();
-        boolean isDesign = worst.flags().isEmpty() && worst.needed().stream().anyMatch(Rubric.Criterion::ofCode);
+        boolean isDesign = worst.flags().isEmpty() && worst.needed().stream().anyMatch(Rubric.Criterion::code);
         String what = failed > 1
                 ? "Your answers"
                 : isDesign ? "Its design" : noun(worst.answer().type());

@@ -24,7 +24,7 @@ public final class RoundEntries {
 
     /// Whether any timed session lacks a stored score. It may also be unfinished.
     public static boolean hasUnscoredSessions(Journal journal) {
-        String query = "select count(*) from entries where person = ? and kind in (?, ?, ?, ?)"
+        String query = "select count(*) from entries where person = ? and kind in (?, ?, ?, ?, ?)"
                 + " and id not in (select id from entries where person = ? and kind = ?)";
         long events = journal.store()
                 .number(
@@ -32,6 +32,7 @@ public final class RoundEntries {
                         journal.person().n(),
                         LinkedKind.DESIGN_INTERVIEW.word(),
                         LinkedKind.CODE_REVIEW.word(),
+                        LinkedKind.PULL_REQUEST.word(),
                         LinkedKind.ASSISTED.word(),
                         LinkedKind.SHIFT.word(),
                         journal.person().n(),

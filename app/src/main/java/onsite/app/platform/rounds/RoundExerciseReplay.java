@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import onsite.app.platform.compat.RuleVersion;
 import onsite.app.platform.rounds.RoundExerciseState.Approach;
 import onsite.app.platform.rounds.RoundExerciseState.Asked;
 import onsite.app.platform.rounds.RoundExerciseState.Hint;
@@ -49,11 +48,10 @@ final class RoundExerciseReplay {
         this.plan = plan;
     }
 
-    RoundExerciseState built(int index, RuleVersion rules) {
+    RoundExerciseState built(int index) {
         return new RoundExerciseState(
                 index,
                 plan,
-                rules,
                 stage,
                 stageSeq,
                 millisByStage,
@@ -121,7 +119,7 @@ final class RoundExerciseReplay {
                         .forEach(index -> hints.add(new Hint(seq, index, it.given())));
             case MockEvent.Approach it -> {
                 var costs = new Costs(it.time(), it.space(), it.timeAsSaid(), it.spaceAsSaid());
-                approaches.add(new Approach(seq, it.text(), costs, it.offTopic()));
+                approaches.add(new Approach(seq, it.text(), costs));
                 it.reply().ifPresent(reply -> keep(reply, seq));
             }
             case MockEvent.Withdrawn it -> withdraw(it.message());

@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import onsite.app.platform.compat.RuleVersion;
 import onsite.app.platform.rounds.StoredObservation.About;
 import onsite.app.platform.store.SubmissionId;
 import onsite.coach.mock.CodingEvidence.Questioned;
@@ -41,7 +40,7 @@ import onsite.interviewer.Move;
 public record RoundExerciseState(
         int index,
         RoundPlan.Item plan,
-        RuleVersion rules,
+
         int stage,
         int stageSeq,
         Map<Integer, Long> millisByStage,
@@ -81,8 +80,12 @@ public record RoundExerciseState(
 
     public record Hint(int seq, int index, boolean given) {}
 
-    /// @param offTopic only stored under [RuleVersion#BEFORE_READERS]
-    public record Approach(int seq, String text, Costs costs, boolean offTopic) implements RuleVersion.Approach {}
+    public record Approach(int seq, String text, Costs costs) {
+        /// Whether it counts for the points. Judging its words is up to a reader.
+        boolean hasWords() {
+            return !text.isBlank();
+        }
+    }
 
     /// @param input canonical JSON
     /// @param expected as the candidate wrote it
@@ -131,14 +134,9 @@ public record RoundExerciseState(
                 .findFirst();
     }
 
-    /// Whether an approach counts for the points. Judging its words is up to a reader.
-    public boolean isClear(Approach approach) {
-        return rules.isClear(plan.type(), approach, approaches);
-    }
-
     /// Whether the candidate has given an approach that counts.
     public boolean isExplained() {
-        return unobservedApproaches().anyMatch(this::isClear)
+        return unobservedApproaches().anyMatch(Approach::hasWords)
                 || observations.counted(About.APPROACH).findAny().isPresent();
     }
 
@@ -165,11 +163,6 @@ public record RoundExerciseState(
         return replies.getOrDefault(seq, InterviewerReply.NONE);
     }
 
-    /// The topics that a model has found dealt with so far.
-    public Stream<String> covered() {
-        return replies.values().stream().flatMap(reply -> reply.covered().stream());
-    }
-
     /// The sequence number of the candidate's latest message, hint, run or submission; 0 before the first.
     public int latestSeq() {
         return Stream.of(
@@ -193,8 +186,8 @@ public record RoundExerciseState(
     /// only restate the problem.
     public Questioned askedFirst() {
         Stream<Approach> plans = unobservedApproaches()
-                .filter(this::isClear)
-                .filter(each -> rules.endsQuestions(each.costs().time()));
+                .filter(Approach::hasWords)
+                .filter(each -> !each.costs().time().isEmpty());
         int begun = Stream.of(
                         plans.map(Approach::seq),
                         observations.counted(About.TIME).map(RoundObservations.Entry::seq),
@@ -331,12 +324,16 @@ public record RoundExerciseState(
 
     /// Whether this event is a message that the candidate hasn't taken back.
     public boolean hasMessage(int seq) {
-        return asked.stream().anyMatch(each -> each.seq() == seq)
-                || approaches.stream().anyMatch(each -> each.seq() == seq);
+        return messages().anyMatch(each -> each == seq);
     }
 
     /// Whether anybody has said or submitted something since that earlier state.
     public boolean hasTalkedSince(RoundExerciseState earlier) {
         return latestSeq() != earlier.latestSeq() || said.size() != earlier.said.size();
+    }
+
+    /// The sequence numbers of the messages that the candidate hasn't taken back.
+    public Stream<Integer> messages() {
+        return Stream.concat(asked.stream().map(Asked::seq), approaches.stream().map(Approach::seq));
     }
 }

@@ -1,18 +1,9 @@
 package onsite.app.platform.rounds;
 
-import com.fasterxml.jackson.annotation.JsonCreator;
-import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.annotation.JsonPropertyOrder;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
-import onsite.app.platform.compat.LegacySpellings;
-import onsite.app.platform.compat.RuleVersion;
 import onsite.app.platform.registry.ExerciseRegistry;
-import onsite.app.platform.rounds.MockEventCodec.Default;
-import onsite.app.platform.rounds.MockEventCodec.SkipUnreadable;
 import onsite.app.platform.store.SessionId;
 import onsite.coach.mock.MockLoop.LoopRound;
 import onsite.coach.mock.MockLoop.RoundExercise;
@@ -29,47 +20,29 @@ import onsite.exercise.interview.RoundType;
 /// @param items the exercises, in order; empty if none could be drawn
 /// @param foreseen the mastery of its kind's topics when it started, for exports; from 0 to 1; empty if unknown
 /// @param shared whether a friend conducts it through a link
-/// @param rubrics whether its words need a reader. Rounds from before format 226 keep the rules that gave them their
-///     vote
-/// @param conversation see [RuleVersion#of]
+/// @param reader whether its words go to a reader. A friend grades them instead
+/// @param binding whether help and an unanswered last question count against the candidate, the strong answers wait
+///     for the follow-up questions, and it counts as not passed unless it gets a grade. A friend may never grade theirs
 /// @param picked whether the candidate chose the problem, on a page that shows it
-@JsonPropertyOrder({
-    "loop",
-    "number",
-    "type",
-    "name",
-    "minutes",
-    "foreseen",
-    "shared",
-    "rubrics",
-    "conversation",
-    "picked",
-    "items"
-})
 public record RoundPlan(
         Optional<SessionId> loop,
-        @Default(1) int number,
+        int number,
         RoundType type,
         String name,
-        @Default(0) int minutes,
-        @SkipUnreadable List<Item> items,
+        int minutes,
+        List<Item> items,
         OptionalDouble foreseen,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean shared,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean rubrics,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean conversation,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean picked)
+        boolean shared,
+        boolean reader,
+        boolean binding,
+        boolean picked)
         implements MockEvent {
     static final int NUMBER_MAX = 20;
     static final int MINUTES_MAX = 24 * 60;
 
     /// @param traced whether the candidate can't run their code, and traces their tests by hand
     /// @param assessed whether it's a problem of an online assessment
-    public record Item(
-            RoundType type,
-            ExerciseId exercise,
-            int minutes,
-            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean traced,
-            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean assessed) {
+    public record Item(RoundType type, ExerciseId exercise, int minutes, boolean traced, boolean assessed) {
         public Item(RoundType type, ExerciseId exercise, int minutes) {
             this(type, exercise, minutes, false, false);
         }
@@ -85,20 +58,10 @@ public record RoundPlan(
             boolean traced = isProblem && !assessed && !round.runsCode();
             return new Item(drawn.type(), drawn.exercise(), (int) drawn.share().toMinutes(), traced, assessed);
         }
-
-        @JsonCreator
-        static Item stored(
-                @JsonProperty("type") RoundType type,
-                @JsonProperty("exercise") String exercise,
-                @JsonProperty("minutes") @Default(0) int minutes,
-                @JsonProperty("traced") boolean traced,
-                @JsonProperty("assessed") boolean assessed) {
-            return new Item(type, LegacySpellings.exercise(type, exercise), minutes, traced, assessed);
-        }
     }
 
     public RoundPlan {
-        name = LegacySpellings.roundName(name);
+
         items = List.copyOf(items);
     }
 
@@ -111,11 +74,11 @@ public record RoundPlan(
             int minutes,
             List<Item> items,
             OptionalDouble foreseen) {
-        this(loop, number, type, name, minutes, items, foreseen, false, false, false, false);
+        this(loop, number, type, name, minutes, items, foreseen, false, true, true, false);
     }
 
     public RoundPlan withFriend() {
-        return new RoundPlan(loop, number, type, name, minutes, items, foreseen, true, rubrics, conversation, picked);
+        return new RoundPlan(loop, number, type, name, minutes, items, foreseen, true, false, false, picked);
     }
 
     public static RoundPlan single(Slug problem, int minutes) {
@@ -184,24 +147,21 @@ public record RoundPlan(
     }
 
     public RoundPlan foreseeing(OptionalDouble mastery) {
-        return new RoundPlan(loop, number, type, name, minutes, items, mastery, shared, rubrics, conversation, picked);
+        return new RoundPlan(loop, number, type, name, minutes, items, mastery, shared, reader, binding, picked);
+    }
+
+    public RoundPlan withoutLoop() {
+        return new RoundPlan(
+                Optional.empty(), number, type, name, minutes, items, foreseen, shared, reader, binding, picked);
     }
 
     public RoundPlan asPicked() {
-        return new RoundPlan(loop, number, type, name, minutes, items, foreseen, shared, rubrics, conversation, true);
-    }
-
-    public RoundPlan withRubrics() {
-        return new RoundPlan(loop, number, type, name, minutes, items, foreseen, shared, !shared, conversation, picked);
-    }
-
-    public RoundPlan withCurrentRules() {
-        return new RoundPlan(loop, number, type, name, minutes, items, foreseen, shared, !shared, !shared, picked);
+        return new RoundPlan(loop, number, type, name, minutes, items, foreseen, shared, reader, binding, true);
     }
 
     /// Whether it gets no vote until somebody has read its words. A coding round without a story gets one anyway.
     public boolean needsReader() {
-        return rules().hasReaders()
+        return reader
                 && items.stream()
                         .map(Item::exercise)
                         .anyMatch(id -> id.is(ExerciseId.QUESTION) || id.is(ExerciseRegistry.SYSTEM_DESIGN));
@@ -212,16 +172,7 @@ public record RoundPlan(
         return "Round " + number + ": " + name;
     }
 
-    /// The stored form, which an invitation keeps until its round begins.
-    public ObjectNode json() {
-        return MockEventCodec.body(this);
-    }
-
     boolean isValid() {
         return number >= 1 && number <= NUMBER_MAX && minutes >= 0 && minutes <= MINUTES_MAX;
-    }
-
-    public RuleVersion rules() {
-        return RuleVersion.of(rubrics, conversation);
     }
 }

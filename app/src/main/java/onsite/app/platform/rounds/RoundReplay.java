@@ -22,7 +22,7 @@ final class RoundReplay {
     private int item;
     private @Nullable Instant since;
     private @Nullable Instant endedAt;
-    private boolean endedInEarlierVersion;
+    private boolean retraceable;
     private @Nullable Grade guess;
     private Map<String, Grade> self = Map.of();
     private Map<String, Grade> interviewer = Map.of();
@@ -40,33 +40,33 @@ final class RoundReplay {
     static Optional<RoundState> of(List<Event> events) {
         return events.stream()
                 .findFirst()
-                .flatMap(first -> MockEventCodec.read(first, RoundPlan.class))
+                .flatMap(first -> first.as(RoundPlan.class))
                 .filter(RoundPlan::isValid)
                 .map(plan -> new RoundReplay(plan, events.getFirst()).replay(events));
     }
 
     private RoundState replay(List<Event> events) {
         for (Event stored : events.subList(1, events.size())) {
-            MockEventCodec.read(stored).ifPresent(event -> take(event, stored.seq(), stored.at()));
+            take(stored.body(), stored.seq(), stored.at());
         }
         return state();
     }
 
     private RoundState state() {
-        RoundPlan inEffect = endedAt != null && endedInEarlierVersion ? plan : plan.withCurrentRules();
+
         List<RoundExerciseState> built = new ArrayList<>();
         for (RoundExerciseReplay each : items) {
-            built.add(each.built(built.size(), inEffect.rules()));
+            built.add(each.built(built.size()));
         }
         return new RoundState(
                 first.session(),
-                inEffect,
-                plan.rules(),
+                plan,
                 first.at(),
                 item,
                 built,
                 Optional.ofNullable(since),
                 Optional.ofNullable(endedAt),
+                retraceable,
                 Optional.ofNullable(guess),
                 self,
                 interviewer,
@@ -84,7 +84,7 @@ final class RoundReplay {
                 if (endedAt == null) {
                     stop(at);
                     endedAt = at;
-                    endedInEarlierVersion = ended.rules().isEmpty();
+                    retraceable = ended.retraceable();
                 }
             }
             case MockEvent.Moved(int next) -> {

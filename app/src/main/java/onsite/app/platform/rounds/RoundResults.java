@@ -207,7 +207,7 @@ public final class RoundResults {
         if (round.plan().needsReader() || words.readingBegun()) {
             return WordsVote.of(WordsVote.State.AWAITED);
         }
-        boolean approach = round.plan().rules().hasReaders()
+        boolean approach = round.plan().reader()
                 && round.items().stream()
                         .anyMatch(item -> item.approach().isPresent() || scorer.wantsExplanation(item));
         return approach ? WordsVote.of(WordsVote.State.CODE_ALONE) : WordsVote.NONE;

@@ -28,7 +28,7 @@ import onsite.exercise.Verdict;
 import onsite.rubrics.Reading;
 
 /// Scores one user's rounds: each exercise's [RoundRule] selects the evidence for the rules in `onsite.coach.mock`.
-/// The user's own grades and guesses don't count as evidence. It always applies today's rules, so pages ask
+/// The user's own grades and guesses don't count as evidence.  Rules may change, so pages ask
 /// [RoundResults] for a result. Thread-safe.
 public final class RoundScorer {
     private final Journal journal;
@@ -63,7 +63,7 @@ public final class RoundScorer {
     }
 
     public Optional<Reading> reading(RoundState round) {
-        return round.plan().rules().hasReaders() ? new ReadingStore(journal).find(round.subject()) : Optional.empty();
+        return round.plan().reader() ? new ReadingStore(journal).find(round.subject()) : Optional.empty();
     }
 
     /// Scores each exercise. A round that a friend conducts has no scorecards.
@@ -138,9 +138,7 @@ public final class RoundScorer {
     }
 
     private static Optional<Scorecard> reported(RoundExerciseState item) {
-        int hints = item.rules().countsHelp()
-                ? item.hints().size() + item.countedHelp().size()
-                : 0;
+        int hints = item.hints().size() + item.countedHelp().size();
         return item.result()
                 .map(result -> Scorecard.reported(result.points(), result.vote(), result.headline(), hints));
     }
@@ -180,7 +178,7 @@ public final class RoundScorer {
 
     /// Whether the round asks for words about this exercise, apart from a coding problem's approach.
     boolean wantsExplanation(RoundExerciseState item) {
-        return ruleOf.apply(item.plan()).asksForExplanation() && item.rules().wantsExplanations();
+        return ruleOf.apply(item.plan()).asksForExplanation();
     }
 
     /// Empty for anything but a coding problem.

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import onsite.app.platform.attempts.PracticeEntry;
-import onsite.app.platform.compat.RuleVersion;
 import onsite.app.platform.rounds.MockEventLog.Event;
 import onsite.app.platform.store.SessionId;
 import onsite.coach.memory.Rating;
@@ -18,9 +17,10 @@ import onsite.exercise.interview.RoundType;
 
 /// The state of a round, rebuilt from its events.
 ///
-/// @param plan with the rules that apply: today's, unless it ended in an earlier version, or a friend conducts it
+
 /// @param item the index of the current exercise
 /// @param runningSince empty while it's paused, and after its end
+/// @param retraceable see [MockEvent.Ended]
 /// @param guess the candidate's prediction of the result
 /// @param self the candidate's own grades
 /// @param interviewer the interviewer's grades
@@ -29,12 +29,13 @@ import onsite.exercise.interview.RoundType;
 public record RoundState(
         SessionId id,
         RoundPlan plan,
-        RuleVersion beganUnder,
+
         Instant startedAt,
         int item,
         List<RoundExerciseState> items,
         Optional<Instant> runningSince,
         Optional<Instant> endedAt,
+        boolean retraceable,
         Optional<Grade> guess,
         Map<String, Grade> self,
         Map<String, Grade> interviewer,
@@ -83,11 +84,6 @@ public record RoundState(
                 .map(at -> UNDO_END_MAX.minus(Duration.between(at, now)))
                 .filter(Duration::isPositive)
                 .orElse(Duration.ZERO);
-    }
-
-    /// Tells the candidate that the rules have changed since the round began; empty if they haven't.
-    public String notice() {
-        return beganUnder == plan.rules() ? "" : RuleVersion.NOTICE;
     }
 
     /// The key of an exercise's lines and code snapshots.

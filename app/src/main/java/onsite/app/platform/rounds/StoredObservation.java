@@ -1,7 +1,5 @@
 package onsite.app.platform.rounds;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import onsite.exercise.KebabCaseEnum;
 import onsite.interviewer.Costs;
 import onsite.interviewer.Evidence;
@@ -12,11 +10,7 @@ import onsite.interviewer.Observation;
 ///
 /// @param value a complexity's notation, or a dry run's input as canonical JSON; empty if that input is unclear
 /// @param detail a complexity as it was said, or a dry run's result; may be empty
-public record StoredObservation(
-        About about,
-        @JsonInclude(Include.NON_EMPTY) String value,
-        @JsonInclude(Include.NON_EMPTY) String detail,
-        Evidence evidence) {
+public record StoredObservation(About about, String value, String detail, Evidence evidence) {
     public enum About implements KebabCaseEnum {
         APPROACH,
         TIME,

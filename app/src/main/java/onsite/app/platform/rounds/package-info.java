@@ -1,6 +1,6 @@
 /// The event-sourced state of mock rounds, and the debrief that all interviews share.
 ///
-/// In: a round's plan and events ([MockEvent], stored by [MockEventCodec]). Out: its state and its timings
+/// In: a round's plan and events ([MockEvent], stored by [MockEventLog]). Out: its state and its timings
 /// ([RoundReplay]), and the evidence that `onsite.coach.mock` scores ([RoundScorer]). The drawn questions are stored,
 /// too, so a mock interview stays the same when the content changes. Corrupt events are skipped, so a round can always
 /// be shown.

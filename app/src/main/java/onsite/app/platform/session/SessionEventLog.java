@@ -10,30 +10,23 @@ import java.util.Optional;
 import onsite.app.platform.store.Journal;
 import onsite.app.platform.store.JournalEntries;
 import onsite.app.platform.store.JournalEntryKind;
-import onsite.app.platform.store.JournalEntryKind.Fields;
 import onsite.app.platform.store.Store;
 import onsite.app.platform.store.SubmissionId;
+import onsite.coach.session.TimedEvent;
 
 /// The event log of timed sessions and negotiations: the candidate's steps. Except in a design interview, the other
 /// side's replies are derived by replaying them.
-public final class SessionEventLog {
+public final class SessionEventLog<V> {
     private final Store store;
-    private final JournalEntries<Fields> steps;
+    private final JournalEntries<V> steps;
 
-    public SessionEventLog(Journal journal, JournalEntryKind<Fields> kind) {
+    public SessionEventLog(Journal journal, JournalEntryKind<V> kind) {
         this.store = journal.store();
         this.steps = journal.entries(kind);
     }
 
-    /// One step, as string fields.
-    public record StoredEvent(Map<String, String> fields, Instant at) {
-        public StoredEvent {
-            fields = Map.copyOf(fields);
-        }
-    }
-
     /// @param events not empty; the first one started the session
-    public record StoredSession(SubmissionId id, List<StoredEvent> events) {
+    public record StoredSession<V>(SubmissionId id, List<TimedEvent<V>> events) {
         public StoredSession {
             events = List.copyOf(events);
         }
@@ -43,14 +36,14 @@ public final class SessionEventLog {
         }
     }
 
-    public void begin(StoredSession session) {
+    public void begin(StoredSession<V> session) {
         store.inTransaction(steps.person(), () -> session.events().forEach(event -> append(session.id(), event)));
     }
 
     /// Does nothing if the session already has this step, as after a double click.
     ///
     /// @param seq the number of steps before it
-    public void appendAt(SubmissionId session, int seq, StoredEvent event) {
+    public void appendAt(SubmissionId session, int seq, TimedEvent<V> event) {
         ifUnchanged(session, seq, () -> append(session, event));
     }
 
@@ -65,34 +58,34 @@ public final class SessionEventLog {
         });
     }
 
-    public void append(SubmissionId session, StoredEvent event) {
-        steps.append(session.text(), new Fields(event.fields()), event.at());
+    public void append(SubmissionId session, TimedEvent<V> event) {
+        steps.append(session.text(), event.event(), event.at());
     }
 
-    public Optional<StoredSession> find(SubmissionId id) {
+    public Optional<StoredSession<V>> find(SubmissionId id) {
         return sessions("and id = :id order by at, n", Map.of("id", id.text())).stream()
                 .findFirst();
     }
 
     /// The newest first.
-    public List<StoredSession> latest(int most) {
+    public List<StoredSession<V>> latest(int most) {
         return sessions("order by at, n", Map.of()).stream()
-                .sorted(Comparator.comparing(StoredSession::at).reversed())
+                .sorted(Comparator.comparing(StoredSession<V>::at).reversed())
                 .limit(most)
                 .toList();
     }
 
-    private List<StoredSession> sessions(String condition, Map<String, ?> values) {
-        Map<SubmissionId, List<StoredEvent>> sessions = new LinkedHashMap<>();
-        for (JournalEntries.Row<Fields> row : steps.rows(condition, values)) {
+    private List<StoredSession<V>> sessions(String condition, Map<String, ?> values) {
+        Map<SubmissionId, List<TimedEvent<V>>> sessions = new LinkedHashMap<>();
+        for (JournalEntries.Row<V> row : steps.rows(condition, values)) {
             Optional<SubmissionId> id = SubmissionId.of(row.id());
             if (id.isPresent() && row.body().isPresent()) {
                 sessions.computeIfAbsent(id.get(), _ -> new ArrayList<>())
-                        .add(new StoredEvent(row.body().get().fields(), row.at()));
+                        .add(new TimedEvent<>(row.body().get(), row.at()));
             }
         }
         return sessions.entrySet().stream()
-                .map(each -> new StoredSession(each.getKey(), each.getValue()))
+                .map(each -> new StoredSession<>(each.getKey(), each.getValue()))
                 .toList();
     }
 }

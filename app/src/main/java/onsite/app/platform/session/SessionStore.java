@@ -16,7 +16,6 @@ import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.rounds.MockRoundLinker;
 import onsite.app.platform.rounds.RoundEntries;
 import onsite.app.platform.rounds.RoundExerciseState;
-import onsite.app.platform.session.SessionEventLog.StoredEvent;
 import onsite.app.platform.session.SessionEventLog.StoredSession;
 import onsite.app.platform.store.DraftStore;
 import onsite.app.platform.store.Journal;
@@ -41,8 +40,7 @@ public record SessionStore<V, S extends SessionState>(
     /// @param score applies today's rules to a finished session
     public record Format<V, S>(
             ExerciseId exercise,
-            JournalEntryKind<JournalEntryKind.Fields> entries,
-            EventCodec<V> codec,
+            JournalEntryKind<V> entries,
             Function<List<TimedEvent<V>>, Optional<S>> replay,
             Function<S, SessionScore> score,
             Drafts<V, S> drafts,
@@ -50,11 +48,10 @@ public record SessionStore<V, S extends SessionState>(
         /// For a type without drafts and narration.
         public Format(
                 ExerciseId exercise,
-                JournalEntryKind<JournalEntryKind.Fields> entries,
-                EventCodec<V> codec,
+                JournalEntryKind<V> entries,
                 Function<List<TimedEvent<V>>, Optional<S>> replay,
                 Function<S, SessionScore> score) {
-            this(exercise, entries, codec, replay, score, (_, _, _) -> List.of(), Optional.empty());
+            this(exercise, entries, replay, score, (_, _, _) -> List.of(), Optional.empty());
         }
     }
 
@@ -73,8 +70,8 @@ public record SessionStore<V, S extends SessionState>(
     public record Narration<V, S>(
             BiFunction<List<TimedEvent<V>>, SavedLines, Optional<S>> replay, Function<S, List<SaidLine>> unsaved) {}
 
-    private SessionEventLog log() {
-        return new SessionEventLog(journal, format.entries());
+    private SessionEventLog<V> log() {
+        return new SessionEventLog<>(journal, format.entries());
     }
 
     public String address(SubmissionId id) {
@@ -82,21 +79,17 @@ public record SessionStore<V, S extends SessionState>(
     }
 
     public Session<V, S> begin(SubmissionId id, List<V> first) {
-        log().begin(new StoredSession(id, first.stream().map(this::stored).toList()));
-        return get(id.text());
+        return beginWith(id, first.stream().map(this::stored).toList());
     }
 
     /// Starts a session with events that have their own times.
     public Session<V, S> beginWith(SubmissionId id, List<TimedEvent<V>> first) {
-        List<StoredEvent> events = first.stream()
-                .map(each -> new StoredEvent(format.codec().write(each.event()), each.at()))
-                .toList();
-        log().begin(new StoredSession(id, events));
+        log().begin(new StoredSession<>(id, first));
         return get(id.text());
     }
 
-    private StoredEvent stored(V event) {
-        return new StoredEvent(format.codec().write(event), clock.instant());
+    private TimedEvent<V> stored(V event) {
+        return new TimedEvent<>(event, clock.instant());
     }
 
     public Optional<Session<V, S>> find(SubmissionId id) {
@@ -115,11 +108,8 @@ public record SessionStore<V, S extends SessionState>(
         return log().latest(Integer.MAX_VALUE).stream().flatMap(each -> replay(each).stream());
     }
 
-    private Optional<Session<V, S>> replay(StoredSession stored) {
-        List<TimedEvent<V>> events = format.codec().read(stored);
-        if (events.isEmpty()) {
-            return Optional.empty();
-        }
+    private Optional<Session<V, S>> replay(StoredSession<V> stored) {
+        List<TimedEvent<V>> events = stored.events();
         Optional<S> replayed = replay(stored.id(), events);
         replayed.ifPresent(
                 state -> format.narration().ifPresent(narration -> saveLines(stored, events.size(), state, narration)));
@@ -142,8 +132,8 @@ public record SessionStore<V, S extends SessionState>(
     }
 
     /// A finished session is marked as complete, so that no later version adds to it. The entry gets the session's
-    /// time, so that an older session converts to the same one on every computer.
-    private void saveLines(StoredSession stored, int events, S state, Narration<V, S> narration) {
+    /// time, so that it's the same on every computer.
+    private void saveLines(StoredSession<V> stored, int events, S state, Narration<V, S> narration) {
         List<SaidLine> lines = narration.unsaved().apply(state);
         if (!lines.isEmpty() || (state.isOver() && savedLines(stored.id()).events() < events)) {
             journal.results(RoundEntries.LINES)
@@ -155,7 +145,7 @@ public record SessionStore<V, S extends SessionState>(
         }
     }
 
-    private Session<V, S> withDrafts(StoredSession stored, List<TimedEvent<V>> events, S state) {
+    private Session<V, S> withDrafts(StoredSession<V> stored, List<TimedEvent<V>> events, S state) {
         List<TimedEvent<V>> drafted = new ArrayList<>();
         if (!state.isOver()) {
             Instant latest = events.getLast().at();
@@ -181,7 +171,7 @@ public record SessionStore<V, S extends SessionState>(
                 ends && after.isMeasured() ? Optional.of(format.score().apply(after)) : Optional.empty();
         log().ifUnchanged(before.id(), before.version(), () -> {
             for (TimedEvent<V> each : before.drafted()) {
-                log().append(before.id(), new StoredEvent(format.codec().write(each.event()), each.at()));
+                log().append(before.id(), each);
             }
             more.forEach(event -> appendAnyway(before.id(), event));
             score.ifPresent(it -> keep(before.id(), it));
@@ -214,7 +204,7 @@ public record SessionStore<V, S extends SessionState>(
         }
     }
 
-    /// The stored score. A session from an older version gets its score here, once.
+    /// The stored score. A session that has none gets it here, once.
     SessionScore score(Session<V, S> session) {
         List<SessionScore> stored =
                 journal.results(RoundEntries.SESSION_SCORE).all(session.id().text());
@@ -227,7 +217,7 @@ public record SessionStore<V, S extends SessionState>(
 
     /// Stores the score of each finished session that has none, and any missing lines.
     void keepScores() {
-        for (StoredSession stored : log().latest(Integer.MAX_VALUE)) {
+        for (StoredSession<V> stored : log().latest(Integer.MAX_VALUE)) {
             boolean lacksLines =
                     format.narration().isPresent() && savedLines(stored.id()).equals(SavedLines.NONE);
             if (lacksLines

@@ -8,7 +8,7 @@
 ///   round's vote and the rating in one transaction. Commands use it without a server. A type's
 ///   [SessionStore.Drafts] count as its last events, and are stored with the next one. Its [SessionStore.Narration] is
 ///   stored as it's said.
-/// - [EventCodec] maps event records to their stored fields.
+/// - [SessionEventLog] stores its events, which are the records of a sealed interface.
 ///
 /// Slow work, such as a simulation, happens in a form's handler, and its result becomes an event.
 @NullMarked

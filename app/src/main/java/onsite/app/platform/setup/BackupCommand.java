@@ -57,7 +57,7 @@ public final class BackupCommand implements Runnable {
         if (target != null && !Files.isDirectory(file.toAbsolutePath().resolveSibling("."))) {
             throw new BadInputException("The folder for " + file + " doesn't exist.");
         }
-        try (Store store = Store.open(database)) {
+        try (Store store = Store.open(database, context.migrations())) {
             backups.save(store, file, now.toInstant());
         }
         out.println("Wrote " + file + " (" + HumanFormat.bytes(file.toFile().length()) + ").");

@@ -29,7 +29,7 @@ public final class ExportCommand implements Runnable {
     @Override
     public void run() {
         Path database = context.home().database();
-        try (ReadOnlyStoreOpener readable = ReadOnlyStoreOpener.ofDatabase(database)) {
+        try (ReadOnlyStoreOpener readable = ReadOnlyStoreOpener.ofDatabase(database, context.migrations())) {
             readable.losses().ifPresent(losses -> RecoverCommand.print(database, losses, context.err()));
             Store store = readable.store();
             var archive = new ExportArchive(store, store.journal(), ImportedRoundValidator::check);

@@ -36,8 +36,8 @@ public record RecoverCommand(CommandContext context) implements Runnable {
     static Optional<DatabaseRecovery> recover(CommandContext context) {
         Path database = context.home().database();
         PrintStream out = context.out();
-        Optional<DatabaseRecovery> recovery =
-                DatabaseRecovery.run(database, context.now().atZone(ZoneId.systemDefault()));
+        Optional<DatabaseRecovery> recovery = DatabaseRecovery.run(
+                database, context.migrations(), context.now().atZone(ZoneId.systemDefault()));
         recovery.ifPresent(done -> {
             print(database, done.losses(), out);
             if (done.losses().lost().size() > LINES_MAX) {

@@ -70,10 +70,10 @@ public final class RestoreCommand implements Callable<Integer> {
         Path database = context.home().database();
         Path file = backup(database);
         PrintStream out = context.out();
-        try (ReadOnlyStoreOpener backup = ReadOnlyStoreOpener.ofBackup(file)) {
+        try (ReadOnlyStoreOpener backup = ReadOnlyStoreOpener.ofBackup(file, context.migrations())) {
             backup.losses().ifPresent(losses -> RecoverCommand.print(file, losses, out));
             RecoverCommand.recover(context);
-            try (Store store = Store.open(database)) {
+            try (Store store = Store.open(database, context.migrations())) {
                 ImportResult imported = add(backup.store(), store, file);
                 Journal saved = backup.store().journal();
                 out.println(words(file, imported, undelete(saved, store.journal())));

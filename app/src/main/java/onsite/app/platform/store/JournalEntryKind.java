@@ -85,7 +85,7 @@ public record JournalEntryKind<T>(String word, Class<T> type, Set<Trait> traits,
     }
 
     public String write(T body) {
-        return RecordJson.write(body);
+        return RecordJson.write(body, type);
     }
 
     /// Loads every feature's records, so only what handles a whole journal uses it.

@@ -1,5 +1,6 @@
 package onsite.app.platform.store;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
@@ -7,7 +8,7 @@ import java.util.regex.Pattern;
 /// The unguessable id in a session's URL. Anyone who knows it may take part.
 ///
 /// @param text 26 lowercase letters and digits, 130 random bits
-public record SessionId(String text) {
+public record SessionId(@JsonValue String text) {
     private static final int LENGTH = 26;
     private static final Pattern FORM = Pattern.compile("[0-9a-z]{" + LENGTH + "}");
     private static final String DIGITS = "0123456789abcdefghjkmnpqrstvwxyz";

@@ -26,6 +26,8 @@ import onsite.app.platform.store.database.WriteLocks;
 import onsite.app.platform.store.erasure.ErasureFinisher;
 import onsite.app.platform.store.erasure.Trash;
 import onsite.app.platform.store.export.PathRedactor;
+import onsite.migrations.Exercises;
+import onsite.migrations.Migrations;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 import org.jdbi.v3.core.JdbiException;
@@ -42,9 +44,13 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Thread-safe.
 public final class Store implements AutoCloseable {
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Migrations WITHOUT_CONTENT = new Migrations(Exercises.NONE);
+
     private final DatabaseDialect dialect;
     private final HikariDataSource source;
     private final Jdbi jdbi;
+    private final Migrations migrations;
     private final WriteLocks locks;
     private final SerialTaskRunner imports = new SerialTaskRunner();
     private final SerialTaskRunner exports = new SerialTaskRunner();
@@ -57,7 +63,12 @@ public final class Store implements AutoCloseable {
     private final AtomicLong writingNanos = new AtomicLong();
     private final AtomicLong waitingNanos = new AtomicLong();
 
-    public Store(DatabaseDialect dialect, HikariDataSource source, Optional<DatabaseFileMonitor> file) {
+    public Store(
+            DatabaseDialect dialect,
+            HikariDataSource source,
+            Optional<DatabaseFileMonitor> file,
+            Migrations migrations) {
+        this.migrations = migrations;
         this.dialect = dialect;
         this.source = source;
         this.jdbi = ColumnCodecs.register(Jdbi.create(source));
@@ -76,29 +87,51 @@ public final class Store implements AutoCloseable {
                 url, () -> source.getHikariPoolMXBean().softEvictConnections()));
     }
 
-    /// Opens the database file, creating or migrating its tables.
+    /// Opens the database file, and creates its tables or converts its data.
     ///
     /// @throws StoreException if the file isn't an Onsite database or can't be written
+    public static Store open(Path file, Migrations migrations) {
+        return StoreConnector.open(new SqliteBackend(file, PATIENCE), migrations);
+    }
+
+    /// For a database that's new, or has today's format.
     public static Store open(Path file) {
-        return open(file, Duration.ofSeconds(30));
+        return open(file, PATIENCE);
     }
 
     /// @param patience how long to wait while another program writes
     public static Store open(Path file, Duration patience) {
-        return StoreConnector.open(new SqliteBackend(file, patience));
+        return StoreConnector.open(new SqliteBackend(file, patience), WITHOUT_CONTENT);
     }
 
     /// @param url see [DatabaseUrl]
     /// @throws StoreException if there is no such database, or if it isn't Onsite's
+    public static Store open(String url, Migrations migrations) {
+        return StoreConnector.open(new PostgreSqlBackend(DatabaseUrl.parse(url), true), migrations);
+    }
+
+    /// For a database that's new, or has today's format.
     public static Store open(String url) {
-        return StoreConnector.open(new PostgreSqlBackend(DatabaseUrl.parse(url), true));
+        return open(url, WITHOUT_CONTENT);
+    }
+
+    /// An empty database that's gone once it's closed.
+    public static Store temporary() {
+        HikariDataSource source = SqliteBackend.temporary();
+        WITHOUT_CONTENT.sqlite(source, "latest").migrate();
+        return new Store(new SqliteBackend(Path.of(""), Duration.ZERO), source, Optional.empty(), WITHOUT_CONTENT);
+    }
+
+    /// For the older data that's imported or read beside it.
+    public Migrations migrations() {
+        return migrations;
     }
 
     /// For a worker: changes no tables, and reads nobody's journal.
     ///
     /// @throws StoreException unless a server of this version has created the tables
     public static Store join(String url) {
-        return StoreConnector.connect(new PostgreSqlBackend(DatabaseUrl.parse(url), false));
+        return StoreConnector.connect(new PostgreSqlBackend(DatabaseUrl.parse(url), false), WITHOUT_CONTENT);
     }
 
     /// @throws StoreUnusableException if the file was deleted or replaced, or a newer version migrated the tables

@@ -1,5 +1,6 @@
 package onsite.app.platform.store;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
@@ -7,7 +8,7 @@ import java.util.random.RandomGenerator;
 /// A submission's id in URLs and in the log; sorts by time.
 ///
 /// @param text 16 to 40 lowercase letters and digits
-public record SubmissionId(String text) {
+public record SubmissionId(@JsonValue String text) {
     private static final String DIGITS = "0123456789abcdefghjkmnpqrstvwxyz";
 
     /// Has letters that aren't in [#DIGITS], so no other id contains it.

@@ -140,7 +140,7 @@ public record ComplexityDescriber(Function<ComplexityClass, String> growth, Opti
         return growths.stream().map(this::o).collect(Collectors.joining(" and "));
     }
 
-    /// Describes the space complexity. Judgements of older versions have only the total, not the extra memory.
+    /// Describes the space complexity.  Without the extra memory, it gives the total.
     public String memory(MeasuredMemory memory) {
         return memory.extra()
                 .map(extra -> spaceBound(memory)

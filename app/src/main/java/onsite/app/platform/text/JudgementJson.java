@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.WeakHashMap;
 import java.util.stream.Collectors;
-import onsite.app.platform.compat.JudgementEncoding;
+import onsite.concurrency.Interleaving;
 import onsite.exercise.Evidence;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.JudgeResult;
@@ -31,15 +31,20 @@ import onsite.exercise.Language;
 import onsite.exercise.TestAuthor;
 import onsite.exercise.TestTotals;
 import onsite.exercise.Verdict;
+import onsite.integration.IntegrationEvidence;
+import onsite.labs.LabResult;
+import onsite.objectdesign.DesignEvidence;
+import onsite.sql.SqlEvidence;
 
 /// The one JSON form of a judgement, for `judge --json`, the API and the log.
 ///
 /// Inputs, expected and actual answers are strings of canonical JSON, because a truncated long value is no longer valid
-/// JSON. [JudgementEncoding] decides which fields hold the evidence.
+/// JSON.
 ///
 /// @param followUp omitted if there is none
 /// @param printed the output of `cases`, in order, truncated
 /// @param testsBy omitted unless the problem was pasted
+/// @param evidence omitted unless the type of exercise has its own
 /// @param fallback omitted if there is none
 /// @param abridgedFrom omitted if `cases` has every test that ran
 public record JudgementJson(
@@ -57,8 +62,18 @@ public record JudgementJson(
         List<CompilerMessage> diagnostics,
         String printed,
         @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<TestAuthor> testsBy,
+        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Evidence> evidence,
         @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<String> fallback,
         @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<TestTotals> abridgedFrom) {
+
+    /// Every record that a grader attaches to its verdicts.
+    static final List<Class<?>> EVIDENCE = List.of(
+            SqlEvidence.class,
+            IntegrationEvidence.class,
+            Interleaving.class,
+            LabResult.Passed.class,
+            LabResult.Failed.class,
+            DesignEvidence.class);
 
     private static final int PRINTED_MAX = 16 * 1024;
 
@@ -97,7 +112,7 @@ public record JudgementJson(
     }
 
     interface FollowUp {
-        /// Omitted if it's false, as in all judgements of older versions.
+        /// Omitted if it's false.
         @JsonInclude(JsonInclude.Include.NON_DEFAULT)
         @JsonSetter(nulls = Nulls.AS_EMPTY)
         boolean bruteForce();
@@ -109,7 +124,7 @@ public record JudgementJson(
     }
 
     interface Counterexample {
-        /// Missing in judgements of older versions.
+        /// May be missing.
         @JsonSetter(nulls = Nulls.AS_EMPTY)
         String message();
     }
@@ -125,8 +140,7 @@ public record JudgementJson(
         return printable(judgement).toString();
     }
 
-    private static ObjectNode printable(JudgeResult result) {
-        JudgeResult judgement = encoded(result);
+    private static ObjectNode printable(JudgeResult judgement) {
         return tree(judgement, List.of()).putRawValue("cases", new RawValue(casesText(judgement.cases())));
     }
 
@@ -139,13 +153,8 @@ public record JudgementJson(
         return text;
     }
 
-    public static ObjectNode write(JudgeResult result) {
-        JudgeResult judgement = encoded(result);
+    public static ObjectNode write(JudgeResult judgement) {
         return tree(judgement, judgement.cases());
-    }
-
-    private static JudgeResult encoded(JudgeResult result) {
-        return result instanceof Judgement judgement ? JudgementEncoding.encode(judgement) : result;
     }
 
     private static ObjectNode tree(JudgeResult judgement, List<CaseResult> cases) {
@@ -166,6 +175,7 @@ public record JudgementJson(
                 judgement.diagnostics(),
                 printed.length() <= PRINTED_MAX ? printed : printed.substring(0, PRINTED_MAX) + "…",
                 judgement instanceof Judgement own ? own.evidence(TestAuthor.class) : Optional.empty(),
+                judgement instanceof Judgement own ? own.evidence().filter(Record.class::isInstance) : Optional.empty(),
                 judgement.fallback(),
                 judgement instanceof Judgement own ? own.abridgedFrom() : Optional.empty()));
     }
@@ -188,7 +198,7 @@ public record JudgementJson(
     }
 
     private static Judgement judgement(JudgementJson read) {
-        var encoded = new Judgement(
+        return new Judgement(
                 read.verdict,
                 ExerciseId.of(read.problem),
                 read.language,
@@ -205,9 +215,8 @@ public record JudgementJson(
                 read.memoryBytesMax,
                 read.sandbox,
                 read.followUp,
-                read.testsBy.map(Evidence.class::cast),
+                read.evidence.or(() -> read.testsBy),
                 read.fallback,
                 read.abridgedFrom);
-        return JudgementEncoding.decode(encoded);
     }
 }

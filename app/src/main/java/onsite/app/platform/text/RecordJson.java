@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.MapperFeature;
@@ -16,10 +17,14 @@ import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.cfg.MapperConfig;
 import com.fasterxml.jackson.databind.deser.std.StdScalarDeserializer;
 import com.fasterxml.jackson.databind.exc.InvalidFormatException;
+import com.fasterxml.jackson.databind.exc.InvalidTypeIdException;
 import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
+import com.fasterxml.jackson.databind.introspect.Annotated;
 import com.fasterxml.jackson.databind.introspect.AnnotatedClass;
 import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.jsontype.NamedType;
+import com.fasterxml.jackson.databind.jsontype.impl.LaissezFaireSubTypeValidator;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.ser.std.StdScalarSerializer;
@@ -40,6 +45,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.exercise.ComplexityClass;
+import onsite.exercise.Evidence;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Judgement.CaseResult;
 import onsite.exercise.Judgement.ComplexityClaim;
@@ -49,11 +55,10 @@ import onsite.exercise.Judgement.MeasuredMemory;
 import onsite.exercise.KebabCaseEnum;
 import onsite.exercise.Slug;
 import onsite.exercise.Verdict;
-import onsite.interviewer.Observation;
-import onsite.interviewer.Topic;
 
 /// The JSON mapping of records in the database, exports and responses: ids as strings, times and durations in
-/// milliseconds. Every component is required, unless it's an `Optional`.
+/// milliseconds. Every component is required, unless it's an `Optional`. Where a sealed interface or [Evidence] is
+/// declared, the field `type` has the simple name of the record.
 public final class RecordJson {
     public static final Instant TIME_END = Instant.parse("2200-01-01T00:00:00Z");
 
@@ -77,21 +82,43 @@ public final class RecordJson {
             .addMixIn(FollowUp.class, JudgementJson.FollowUp.class)
             .addMixIn(MeasuredMemory.class, JudgementJson.Memory.class)
             .addMixIn(MeasuredMemory.Amount.class, JudgementJson.Amount.class)
-            .addMixIn(Topic.class, NamedByType.class)
-            .registerSubtypes(Topic.class.getPermittedSubclasses())
-            .addMixIn(Observation.class, NamedByType.class)
-            .registerSubtypes(Observation.class.getPermittedSubclasses())
+            .enable(DeserializationFeature.USE_LONG_FOR_INTS)
+            .setDefaultTyping(new NamedByType())
+            .registerSubtypes(JudgementJson.EVIDENCE)
             .build();
 
-    /// Names the record of a sealed interface in the field `type`.
-    @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME, property = "type")
-    private interface NamedByType {}
+    /// Only accepts the names of subtypes that it knows, never that of any class.
+    private static final class NamedByType extends ObjectMapper.DefaultTypeResolverBuilder {
+        private static final long serialVersionUID = 1;
+
+        NamedByType() {
+            super(ObjectMapper.DefaultTyping.OBJECT_AND_NON_CONCRETE, LaissezFaireSubTypeValidator.instance);
+            init(JsonTypeInfo.Id.SIMPLE_NAME, null)
+                    .inclusion(JsonTypeInfo.As.PROPERTY)
+                    .typeProperty("type");
+        }
+
+        @Override
+        public boolean useForType(JavaType type) {
+            return type.hasRawClass(Evidence.class)
+                    || (type.isInterface() && type.getRawClass().isSealed());
+        }
+    }
 
     private RecordJson() {}
 
     public static String write(Object value) {
         try {
             return MAPPER.writeValueAsString(value);
+        } catch (JsonProcessingException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /// @param declared a sealed interface, so that the record is named
+    public static <T> String write(T value, Class<T> declared) {
+        try {
+            return MAPPER.writerFor(declared).writeValueAsString(value);
         } catch (JsonProcessingException e) {
             throw new UncheckedIOException(e);
         }
@@ -164,15 +191,26 @@ public final class RecordJson {
                                         .map(each -> id((Enum<?>) each))
                                         .collect(Collectors.joining(", ")),
                                 DisplaySanitizer.quoted(wrong.getValue()));
+            case InvalidTypeIdException wrong
+            when wrong.getTypeId() != null -> "there is no type " + DisplaySanitizer.quoted(wrong.getTypeId());
             case UnrecognizedPropertyException _ -> "there is no field " + DisplaySanitizer.quoted(name);
             case JsonProcessingException _ -> "'" + name + "' is missing or has another type";
             default -> String.valueOf(cause.getMessage());
         };
     }
 
-    /// Serializes enums by their ids.
+    /// Serializes enums by their ids, and finds the records of a sealed interface.
     private static final class Ids extends JacksonAnnotationIntrospector {
         private static final long serialVersionUID = 1;
+
+        @Override
+        public List<NamedType> findSubtypes(Annotated type) {
+            return type instanceof AnnotatedClass && type.getRawType().isSealed()
+                    ? Stream.of(type.getRawType().getPermittedSubclasses())
+                            .map(NamedType::new)
+                            .toList()
+                    : List.of();
+        }
 
         @Override
         public String[] findEnumValues(MapperConfig<?> config, AnnotatedClass type, Enum<?>[] values, String[] names) {

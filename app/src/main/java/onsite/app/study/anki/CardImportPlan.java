@@ -63,14 +63,16 @@ final class CardImportPlan {
         this.unused = new CardStore(journal).unusedPictures();
         this.bytesLeft = CardPicture.TOTAL_BYTES_MAX - new CardStore(journal).pictureBytes() + unusedBytes();
         Map<String, CustomCard> originals = new CardStore(journal).originals();
-        Set<String> older = olderImports(originals);
+        Set<String> byWords = originals.values().stream()
+                .flatMap(card -> card.words().stream())
+                .collect(Collectors.toSet());
         Set<String> removed = Set.copyOf(new CardStore(journal).decks(CardDeckState.Status.REMOVED));
         Set<List<String>> there = new HashSet<>();
         journal.entries(CustomCard.KIND).current().forEach(entry -> there.add(sides(entry.body())));
         for (ImportedCard each : read) {
-            boolean isOlder = !each.hasGuid() && !older.isEmpty() && older.contains(words(each.card()));
+            boolean isKnown = !each.hasGuid() && !byWords.isEmpty() && byWords.contains(words(each.card()));
             boolean isNewText = there.add(sides(each.card()));
-            if (isOlder || originals.containsKey(each.id()) || cards.containsKey(each.id())) {
+            if (isKnown || originals.containsKey(each.id()) || cards.containsKey(each.id())) {
                 each.card().deck().filter(removed::contains).ifPresent(removedDecks::add);
             } else if (isNewText) {
                 add(each);
@@ -100,19 +102,6 @@ final class CardImportPlan {
         return Stream.of(card.question(), card.answer())
                 .map(side -> side.replace("  \n", "\n\n"))
                 .toList();
-    }
-
-    private static String olderId(CustomCard card) {
-        return ImportedCard.idOf(card.question() + "\n\n" + card.answer());
-    }
-
-    /// Earlier releases derived an id from their own Markdown if the file had none. Such cards are known by their
-    /// words.
-    private static Set<String> olderImports(Map<String, CustomCard> originals) {
-        return originals.entrySet().stream()
-                .filter(card -> card.getKey().equals(olderId(card.getValue())))
-                .map(card -> words(card.getValue()))
-                .collect(Collectors.toSet());
     }
 
     private static String words(CustomCard card) {

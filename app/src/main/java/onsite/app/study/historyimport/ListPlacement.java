@@ -42,7 +42,7 @@ public record ListPlacement(List<Found> found, List<Unplaced> unplaced, Frequenc
                 }
             }
         }
-        return new PersonalList(name, text, slugs, missing, Optional.of(details), byFrequency);
+        return new PersonalList(name, text, slugs, missing, details, byFrequency);
     }
 
     /// A file keeps its order, unless that's just by number, or the candidate chose otherwise.

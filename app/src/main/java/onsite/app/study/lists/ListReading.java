@@ -50,7 +50,7 @@ public record ListReading(
         List<Unplaced> unplaced = Stream.concat(recognized, placement.unplaced().stream())
                 .sorted(Comparator.comparing(line -> line.nearest().isEmpty()))
                 .toList();
-        boolean isSorted = list.details().isPresent() && placement.sortsByFrequency(list.byFrequency());
+        boolean isSorted = placement.sortsByFrequency(list.byFrequency());
         return new ListReading(id, placement.order(), isSorted, unplaced, hasMarks);
     }
 }

@@ -9,7 +9,7 @@ import onsite.exercise.interview.RoundType;
 
 /// The work that a step stands for. Two steps with equal identities are the same task.
 ///
-/// It's derived from the stored step and never stored itself, so lists from older versions have one, too.
+/// It's derived from the stored step and never stored itself.
 sealed interface StepIdentity {
     /// The page of all applications. Each application's page is below it.
     String APPLICATIONS = "/applications";

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.stream.Stream;
 import onsite.app.ApiClient;
+import onsite.app.OldRows;
 import onsite.app.RecordedCandidate.MovedClock;
 import onsite.app.RecordedPractice;
 import onsite.app.Server;
@@ -329,21 +329,35 @@ class NegotiationPagesTest {
                 .wholeText();
     }
 
+    /// Returns its address.
+    private static String oldCall(int seed, List<Map<String, String>> events) {
+        String id = SubmissionId.next(Instant.EPOCH, new Random(seed)).text();
+        try (Store store = Store.open(context.home().database())) {
+            var old = new OldRows(store.journal());
+            events.forEach(fields -> old.addFields("negotiation", id, fields, Instant.EPOCH));
+            old.convert(context.migrations());
+        }
+        return "/negotiation/" + id;
+    }
+
     @Test
     void aCallThatAnOlderVersionSavedKeepsItsNumbers() throws Exception {
-        var id = SubmissionId.next(Instant.EPOCH, new Random(1));
-        List<SessionEventLog.StoredEvent> said = Stream.of(
+        String call = oldCall(
+                1,
+                List.of(
                         Map.of("company", "Old", "base", "85.000", "bonus", "0.5", "seed", "1"),
-                        Map.of("say", "base", "amount", "86.000"))
-                .map(fields -> new SessionEventLog.StoredEvent(fields, Instant.EPOCH))
-                .toList();
-        try (Store store = Store.open(context.home().database())) {
-            new SessionEventLog(store.journal(), NegotiationEntries.KIND)
-                    .begin(new SessionEventLog.StoredSession(id, said));
-        }
+                        Map.of("say", "base", "amount", "86.000")));
 
-        assertThat(api.get("/negotiation/" + id.text()).body())
-                .contains("an $85K base with a 0.5% bonus", "a base of $86K.");
+        assertThat(api.get(call).body()).contains("an $85K base with a 0.5% bonus", "a base of $86K.");
+    }
+
+    @Test
+    void anOldCallKeepsASalaryThatIsTooSmallToday() throws Exception {
+        String call = oldCall(
+                3,
+                List.of(Map.of("company", "Old", "base", "€850", "seed", "1"), Map.of("say", "base", "amount", "860")));
+
+        assertThat(api.get(call).body()).contains("€850 base", "a base of €860.");
     }
 
     @Test
@@ -358,25 +372,20 @@ class NegotiationPagesTest {
     }
 
     @Test
-    void onlyANewCallKeepsAFixedBonusAndCapsItsSuggestions() throws Exception {
+    void onlyANewCallKeepsAFixedBonusAndEveryCallCapsItsSuggestions() throws Exception {
         Map<String, String> offer =
                 Map.of("company", "Acme", "base", "200K", "bonus", "$20K", "rival", "Globex", "rival-average", "221K");
         Map<String, String> begun = new HashMap<>(offer);
         begun.put("seed", "1");
-        var id = SubmissionId.next(Instant.EPOCH, new Random(2));
-        try (Store store = Store.open(context.home().database())) {
-            new SessionEventLog(store.journal(), NegotiationEntries.KIND)
-                    .begin(new SessionEventLog.StoredSession(
-                            id, List.of(new SessionEventLog.StoredEvent(begun, Instant.EPOCH))));
-        }
-        String stored = "/negotiation/" + id.text();
+        String stored = oldCall(2, List.of(begun));
         String fresh = address(api.form("/negotiation", offer));
 
         say(stored, 1, "rival", "");
         say(fresh, 1, "rival", "");
 
-        assertThat(api.get(stored).body()).contains("with a 10% bonus");
-        assertThat(value(page(stored), "amount-base")).startsWith("$2");
+        assertThat(api.get(stored).body())
+                .contains("with a 10% bonus", "That would be more than the number you cited.");
+        assertThat(value(page(stored), "amount-base")).doesNotStartWith("$");
         assertThat(api.get(fresh).body())
                 .contains("with a $20K bonus", "That would be more than the number you cited.");
         assertThat(value(page(fresh), "amount-base")).doesNotStartWith("$");

@@ -8,7 +8,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.stream.Stream;
 import onsite.app.ApiClient;
+import onsite.app.OldRows;
 import onsite.app.Patterns;
 import onsite.app.Ran;
 import onsite.app.RecordedCandidate.MovedClock;
@@ -25,6 +27,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// The pages about offers and pay.
 @Tag("slow")
@@ -106,7 +110,12 @@ class OffersTest {
     void anExampleThatAnEarlierVersionStoredWithoutItsMarkIsRecognized() throws Exception {
         Map<String, String> unmarked = new HashMap<>(ExampleOffers.all().getFirst());
         unmarked.putAll(Map.of("company", "Amazon", "frequency", "quarterly"));
-        String id = add(unmarked);
+        String id = "0".repeat(26);
+        try (Store store = Store.open(home.resolve("onsite.db"))) {
+            new OldRows(store.journal())
+                    .addFields("offer", id, unmarked, clock.instant())
+                    .convert();
+        }
         add(Map.of("company", "Acme", "base", "160K"));
 
         assertThat(page("/offers").select("#set-aside a").text()).isEqualTo("Amazon (example)");
@@ -637,28 +646,43 @@ class OffersTest {
     }
 
     @Test
-    void whatAnOlderVersionSavedKeepsItsMeaningAndIsQuestioned() throws Exception {
-        try (Store store = Store.open(
-                RecordedPractice.surroundings(home, clock, System.out).home().database())) {
-            store.journal()
-                    .entries(OfferEntries.OFFER)
-                    .put(
-                            "0".repeat(26),
-                            new JournalEntryKind.Fields(
-                                    Map.of("company", "Old", "base", "100.000", "bonus", "0.5", "sign-on-1", "€400")),
-                            clock.instant());
+    void whatAnOlderVersionSavedKeepsItsMeaning() throws Exception {
+        String id = "0".repeat(26);
+        var context = RecordedPractice.surroundings(home, clock, System.out);
+        try (Store store = Store.open(context.home().database())) {
             store.journal()
                     .entries(OfferEntries.WISHES)
                     .put(new JournalEntryKind.Fields(Map.of("limit", "120.000")), clock.instant());
+            new OldRows(store.journal())
+                    .addFields(
+                            "offer",
+                            id,
+                            Map.of("company", "Old", "base", "100.000", "bonus", "0.5", "sign-on-1", "€400"),
+                            clock.instant())
+                    .convert(context.migrations());
         }
 
-        assertThat(offers())
-                .contains(
-                        "Old pays $100.6K a year.",
-                        "Below your limit of $120K.",
-                        "Check your Old offer. Does 100.000 mean 100,000?");
-        assertThat(page("/offers/" + "0".repeat(26)).select("input").eachAttr("name"))
-                .contains("base-means", "bonus-means");
+        assertThat(offers()).contains("Old pays $100.6K a year.", "Below your limit of $120K.");
+        Document form = page("/offers/" + id);
+        assertThat(Stream.of("base", "bonus", "sign-on-1").map(field -> value(form, field)))
+                .containsExactly("100000.00", "0.5%", "400.00");
+        assertThat(form.select("input").eachAttr("name")).doesNotContain("base-means", "bonus-means");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"200K, 400 USD, Old pays $200.1K a year.", "€900, '', Old pays €900 a year."})
+    void anOldOfferKeepsASmallAmountThatNamesItsCurrency(String base, String signOn, String pays) throws Exception {
+        try (Store store = Store.open(home.resolve("onsite.db"))) {
+            new OldRows(store.journal())
+                    .addFields(
+                            "offer",
+                            "0".repeat(26),
+                            Map.of("company", "Old", "base", base, "sign-on-1", signOn),
+                            clock.instant())
+                    .convert();
+        }
+
+        assertThat(offers()).contains(pays);
     }
 
     @Test

@@ -12,10 +12,14 @@ import onsite.app.ApiClient;
 import onsite.app.Server;
 import onsite.app.TestContext;
 import onsite.app.platform.session.SessionEventLog;
-import onsite.app.platform.session.SessionEventLog.StoredEvent;
 import onsite.app.platform.session.SessionEventLog.StoredSession;
 import onsite.app.platform.store.Store;
 import onsite.app.platform.store.SubmissionId;
+import onsite.coach.session.TimedEvent;
+import onsite.codebase.review.ProgramUnderReview;
+import onsite.codebase.review.ReviewEvent;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.Language;
 import org.jsoup.Jsoup;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,26 +43,20 @@ final class KataReviewTest {
     private Path home;
 
     private void begin(String... programs) {
-        Instant now = Instant.now();
-        var said = new ArrayList<>(List.of(new StoredEvent(Map.of("do", "begin", "slug", "threads"), now)));
+        List<ReviewEvent> said = new ArrayList<>(List.of(new ReviewEvent.Begin("threads", "")));
         for (String source : programs) {
-            String flaw = source.equals(RIGHT) ? "none" : "wrong";
-            said.add(new StoredEvent(
-                    Map.of(
-                            "do",
-                            "program",
-                            "exercise",
-                            "kata:hit-counter",
-                            "language",
-                            "java",
-                            "source",
-                            source,
-                            "flaw",
-                            flaw),
-                    now));
+            var flaw = source.equals(RIGHT) ? ProgramUnderReview.Flaw.NONE : ProgramUnderReview.Flaw.WRONG;
+            said.add(new ReviewEvent.Program(new ProgramUnderReview(
+                    ExerciseId.of("kata:hit-counter"), "", Language.JAVA, source, flaw, "", "")));
         }
+        Instant now = Instant.now();
         try (Store store = Store.open(home.resolve("onsite.db"))) {
-            new SessionEventLog(store.journal(), ReviewEntries.KIND).begin(new StoredSession(ID, said));
+            new SessionEventLog<>(store.journal(), ReviewEntries.KIND)
+                    .begin(new StoredSession<>(
+                            ID,
+                            said.stream()
+                                    .map(event -> new TimedEvent<>(event, now))
+                                    .toList()));
         }
     }
 

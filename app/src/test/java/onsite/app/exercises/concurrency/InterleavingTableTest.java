@@ -3,6 +3,7 @@ package onsite.app.exercises.concurrency;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Optional;
 import onsite.concurrency.Interleaving;
 import onsite.concurrency.Interleaving.Step;
 import org.junit.jupiter.api.Test;
@@ -18,7 +19,7 @@ class InterleavingTableTest {
     }
 
     private static List<String> threads(Step... steps) {
-        var order = new Interleaving("", List.of(), List.of(steps), List.of(), null);
+        var order = new Interleaving("", List.of(), List.of(steps), List.of(), Optional.empty());
         return InterleavingTable.of(order, "Wrong output", "close returns before task A runs.").columns().stream()
                 .map(InterleavingTable.Column::thread)
                 .toList();
@@ -59,9 +60,9 @@ class InterleavingTableTest {
 
     @Test
     void theHeadlineStandsApartFromItsDetails() {
-        var account =
-                new Interleaving.Account("A hangs. B woke up.", "A should return.", "", "", List.of(), "A hangs.");
-        var order = new Interleaving("", List.of(), List.of(WORK), List.of(), account);
+        var account = new Interleaving.Account(
+                "A hangs. B woke up.", "A should return.", "", "", List.of(), Optional.of("A hangs."));
+        var order = new Interleaving("", List.of(), List.of(WORK), List.of(), Optional.of(account));
 
         InterleavingTable table = InterleavingTable.of(order, "Endless wait", "");
 
@@ -70,7 +71,9 @@ class InterleavingTableTest {
     }
 
     private static List<Integer> marked(String bug, List<Step> steps, List<Interleaving.Stuck> stuck) {
-        return InterleavingTable.of(new Interleaving("", List.of(), steps, stuck, null), bug, "").culprits().stream()
+        return InterleavingTable.of(new Interleaving("", List.of(), steps, stuck, Optional.empty()), bug, "")
+                .culprits()
+                .stream()
                 .map(InterleavingTable.Line::number)
                 .toList();
     }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import onsite.app.ApiClient;
+import onsite.app.OldRows;
 import onsite.app.PastedReadings;
 import onsite.app.Ran;
 import onsite.app.RecordedVersion;
@@ -19,7 +20,6 @@ import onsite.app.TestContent;
 import onsite.app.TestContext;
 import onsite.app.interview.reading.ScriptedReader;
 import onsite.app.platform.command.CommandContext;
-import onsite.app.platform.session.SessionEventLog;
 import onsite.app.platform.store.PersonId;
 import onsite.app.platform.store.Store;
 import onsite.app.platform.store.SubmissionId;
@@ -88,12 +88,9 @@ class DrillTest {
                 Map.of("type", "no-such-type", "second", "-4"),
                 Map.of("type", "seconds", "second", "60", "text", "buy=6/0/0;".repeat(20)));
         try (Store store = Store.open(surroundings().home().database())) {
-            new SessionEventLog(store.journal(PersonId.LOCAL), ShiftEntries.KIND)
-                    .begin(new SessionEventLog.StoredSession(
-                            id,
-                            entries.stream()
-                                    .map(fields -> new SessionEventLog.StoredEvent(fields, Instant.now()))
-                                    .toList()));
+            var old = new OldRows(store.journal(PersonId.LOCAL));
+            entries.forEach(fields -> old.addFields("shift", id.text(), fields, Instant.now()));
+            old.convert(surroundings().migrations());
         }
         return DRILL + "/" + id.text();
     }

@@ -1,19 +1,43 @@
 package onsite.app.exercises.incident;
 
-import static onsite.app.exercises.incident.IncidentAttemptLog.CODEC;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.HashSet;
+import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import onsite.app.OldRows;
+import onsite.app.platform.session.SessionEventLog;
+import onsite.app.platform.store.Store;
+import onsite.app.platform.store.SubmissionId;
+import onsite.coach.session.TimedEvent;
 import onsite.incident.shift.ShiftEvent;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class IncidentAttemptLogTest {
+    @TempDir
+    private Path home;
+
+    /// Stores the rows of a shift in the old format, and reads them back after the conversion.
+    private List<ShiftEvent> converted(List<String> rows) {
+        var id = SubmissionId.next(Instant.EPOCH, new Random(1));
+        try (Store store = Store.open(home.resolve("onsite.db"))) {
+            var old = new OldRows(store.journal());
+            rows.forEach(row -> old.addFields("shift", id.text(), fields(row), Instant.EPOCH));
+            old.convert();
+            return new SessionEventLog<>(store.journal(), ShiftEntries.KIND)
+                    .find(id).orElseThrow().events().stream()
+                            .map(TimedEvent::event)
+                            .toList();
+        }
+    }
+
     private static Map<String, String> fields(String row) {
         return Stream.of(row.split("&"))
                 .map(field -> field.split("=", -1))
@@ -23,9 +47,9 @@ class IncidentAttemptLogTest {
     @Test
     void everyEventKeepsItsStoredFields() {
         List<String> rows = List.of(
+                "type=begin&exercise=drill:a&seed=12",
                 "type=begin&exercise=drill:a",
                 "type=begin&exercise=drill:a&talk=yes&round=r",
-                "type=begin&exercise=drill:a&seed=12",
                 "type=ready&clock=27093",
                 "type=seconds&text=a",
                 "type=page&text=a",
@@ -53,22 +77,59 @@ class IncidentAttemptLogTest {
                 "type=run&load=1&servers=2&pool=3&answered=4&failed=5&missed=6&median=7&p99=1234567"
                         + "&paying=9&connections=10&waiting=11&charged=12");
 
-        var seen = new HashSet<Class<?>>();
-        for (String row : rows) {
-            Map<String, String> stored = fields("second=7&" + row);
-            ShiftEvent event = CODEC.read(stored).orElseThrow();
-            assertThat(CODEC.write(event)).isEqualTo(stored);
-            seen.add(event.getClass());
-        }
-        assertThat(seen).hasSameSizeAs(ShiftEvent.class.getPermittedSubclasses());
+        List<ShiftEvent> events =
+                converted(rows.stream().map(row -> "second=7&" + row).toList());
+
+        Optional<String> none = Optional.empty();
+        Optional<String> a = Optional.of("a");
+        assertThat(events)
+                .containsExactly(
+                        new ShiftEvent.Begin(7, "drill:a", none, none, Optional.of(12)),
+                        new ShiftEvent.Begin(7, "drill:a", none, none, Optional.empty()),
+                        new ShiftEvent.Begin(7, "drill:a", Optional.of("yes"), Optional.of("r"), Optional.empty()),
+                        new ShiftEvent.Ready(7, OptionalInt.of(27093)),
+                        new ShiftEvent.Seconds(7, "a"),
+                        new ShiftEvent.Page(7, "a"),
+                        new ShiftEvent.Acknowledge(7),
+                        new ShiftEvent.Action(7, none),
+                        new ShiftEvent.Action(7, Optional.of("restart orders")),
+                        new ShiftEvent.Done(7, none),
+                        new ShiftEvent.Done(7, a),
+                        new ShiftEvent.Refused(7, "a"),
+                        new ShiftEvent.Pin(7, "k", "a", List.of("b", "c"), OptionalInt.of(12), OptionalInt.empty()),
+                        new ShiftEvent.Unpin(7, "k"),
+                        new ShiftEvent.Tell(7, "a", List.of("browse", "buy"), OptionalInt.of(10)),
+                        new ShiftEvent.Tell(7, "a", List.of(), OptionalInt.empty()),
+                        new ShiftEvent.Note(7, "a"),
+                        new ShiftEvent.Over(7),
+                        new ShiftEvent.NotOver(7, "a"),
+                        new ShiftEvent.End(7, ShiftEvent.Ending.STOPPED),
+                        new ShiftEvent.End(7, Optional.of(ShiftEvent.Ending.BUSY), a),
+                        new ShiftEvent.Cause(7, "a", "b", "c"),
+                        new ShiftEvent.Postmortem(7, none, a, none),
+                        new ShiftEvent.Postmortem(7, a, Optional.of("b"), Optional.of("c")),
+                        new ShiftEvent.Say(7, "a", Optional.of("b"), none),
+                        new ShiftEvent.Say(7, "a", none, Optional.of("b\nc")),
+                        new ShiftEvent.Guess(7, "3 0"),
+                        new ShiftEvent.Run(7, 1, 2, 3, 4, 5, 6, 7, 1234567, 9, 10, 11, 12));
+        assertThat(events.stream().map(Object::getClass).distinct())
+                .hasSameSizeAs(ShiftEvent.class.getPermittedSubclasses());
     }
 
     @Test
     void aDamagedFieldDoesNotLoseItsEvent() {
-        assertThat(CODEC.read(fields("type=end&second=-4&why=bored")))
-                .contains(new ShiftEvent.End(0, Optional.empty(), Optional.empty()));
-        assertThat(CODEC.read(fields("type=tell&next=soon")))
-                .contains(new ShiftEvent.Tell(0, "", List.of(), OptionalInt.empty()));
-        assertThat(CODEC.read(fields("type=run&load=many"))).isPresent();
+        assertThat(converted(List.of("type=end&second=-4&why=bored", "type=tell&next=soon", "type=run&load=many")))
+                .containsExactly(
+                        new ShiftEvent.End(0, Optional.empty(), Optional.empty()),
+                        new ShiftEvent.Tell(0, "", List.of(), OptionalInt.empty()),
+                        new ShiftEvent.Run(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0));
+    }
+
+    @Test
+    void aShiftWithoutASeedHasNoLapses() {
+        assertThat(converted(List.of("type=begin&exercise=drill:a", "type=end&second=7&why=held"))
+                        .getLast())
+                .isEqualTo(new ShiftEvent.End(
+                        7, Optional.of(ShiftEvent.Ending.HELD), Optional.empty(), Optional.of(List.of())));
     }
 }

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import onsite.app.TestContent;
-import onsite.app.platform.compat.JudgementEncoding;
 import onsite.app.platform.report.Report;
 import onsite.app.platform.report.ReportBlock;
 import onsite.exercise.ExerciseId;
@@ -17,6 +16,7 @@ import onsite.exercise.Slug;
 import onsite.exercise.TestScope;
 import onsite.exercise.Verdict;
 import onsite.labs.LabCatalog;
+import onsite.labs.LabResult;
 import onsite.labs.LabStage;
 import onsite.labs.world.Story;
 import org.junit.jupiter.api.Test;
@@ -37,37 +37,43 @@ class LabReportTest {
                 .caveat();
     }
 
-    private static Judgement judged(
-            Verdict verdict, int stories, String name, String input, String actual, String message) {
-        var only = new CaseResult(
-                name, verdict, 0, Optional.of(input), Optional.empty(), Optional.of(actual), "", message);
-        return JudgementEncoding.decode(new Judgement(
+    private static Judgement judged(Verdict verdict, int stories) {
+        return new Judgement(
                 verdict,
                 ExerciseId.of("lab:like-counter"),
                 Language.JAVA,
                 stories,
                 stories,
                 Optional.empty(),
-                List.of(only),
+                List.of(),
                 List.of(),
                 Optional.empty(),
                 Judgement.Timings.NONE,
                 0,
-                ""));
+                "");
+    }
+
+    private static Judgement passed(int stories, int undecided) {
+        return judged(Verdict.ACCEPTED, stories)
+                .withEvidence(new LabResult.Passed(stories, undecided, List.of(), Optional.empty()));
+    }
+
+    private static Judgement failed(boolean repeats) {
+        Story story = Counters.story(List.of(), List.of());
+        var shown = new LabResult.Shown(story, new Counters(0).replay(story));
+        return judged(Verdict.WRONG_ANSWER, 0).withEvidence(new LabResult.Failed(0, 0, shown, 0, repeats));
     }
 
     @Test
     void undecidedStoriesAreCounted() {
-        assertThat(report(judged(Verdict.ACCEPTED, 1500, "undecided", "", "3.0", ""), new TestScope.All())
-                        .summary())
+        assertThat(report(passed(1500, 3), new TestScope.All()).summary())
                 .isEqualTo(
                         "Onsite found no bug in 1,500 stories, but 3 of them had too many possible outcomes to check.");
     }
 
     @Test
     void aReplayThatIsUndecidedDoesNotEndWell() {
-        Report outcome =
-                report(judged(Verdict.ACCEPTED, 1, "undecided", "", "1.0", ""), new TestScope.Custom(List.of()));
+        Report outcome = report(passed(1, 1), new TestScope.Custom(List.of()));
 
         assertThat(outcome.label()).isEqualTo("Undecided");
         assertThat(outcome.verdict()).isEqualTo(Verdict.JUDGE_ERROR);
@@ -75,18 +81,16 @@ class LabReportTest {
 
     @Test
     void aStoryThatVariesSaysWhatToDo() {
-        Story story = Counters.story(List.of(), List.of());
-        String replay = new Counters(0).replay(story).json();
-
-        assertThat(caveat(judged(Verdict.WRONG_ANSWER, 0, "story", story.json(), replay, "varies")))
-                .contains("doesn't end the same way each time", "Sort");
-        assertThat(caveat(judged(Verdict.WRONG_ANSWER, 0, "story", story.json(), replay, "")))
-                .isEmpty();
+        assertThat(caveat(failed(false))).contains("doesn't end the same way each time", "Sort");
+        assertThat(caveat(failed(true))).isEmpty();
     }
 
     @Test
     void aDamagedStoryIsNotShown() {
-        assertThat(report(judged(Verdict.WRONG_ANSWER, 0, "story", "{", "", ""), new TestScope.All())
+        CaseResult damaged = CaseResult.of("story", Verdict.WRONG_ANSWER, "")
+                .withValues(Optional.of("{"), Optional.empty(), Optional.of(""));
+
+        assertThat(report(judged(Verdict.WRONG_ANSWER, 0).withCases(List.of(damaged)), new TestScope.All())
                         .blocks())
                 .containsExactly(new ReportBlock.Paragraph(
                         "Onsite can't read the details of this result. Submit the code again."));

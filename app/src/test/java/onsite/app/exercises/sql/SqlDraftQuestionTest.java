@@ -14,7 +14,6 @@ import onsite.app.ApiClient;
 import onsite.app.Server;
 import onsite.app.TestContent;
 import onsite.app.TestContext;
-import onsite.app.platform.rounds.MockEventCodec;
 import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.RoundPlan;
 import onsite.app.platform.store.SessionId;
@@ -82,9 +81,8 @@ class SqlDraftQuestionTest {
 
     private static String replyToDone(String slug, String source) throws Exception {
         SessionId id = SessionId.next(new SecureRandom());
-        RoundPlan plan = RoundPlan.single(RoundType.DOMAIN, new ExerciseId("sql", new Slug(slug)), 60)
-                .withCurrentRules();
-        MockEventCodec.append(new MockEventLog(server.store().journal()), id, plan, Instant.now());
+        RoundPlan plan = RoundPlan.single(RoundType.DOMAIN, new ExerciseId("sql", new Slug(slug)), 60);
+        new MockEventLog(server.store().journal()).append(id, plan, Instant.now());
         api.put("/api/v1/drafts/sql:" + slug + "/sql?round=" + id, JSON.writeValueAsString(Map.of("source", source)));
 
         String round = "/interview/session/" + id;

@@ -14,19 +14,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import onsite.app.ApiClient;
+import onsite.app.OldRows;
 import onsite.app.PastedReadings;
 import onsite.app.RecordedVersion;
 import onsite.app.Server;
 import onsite.app.TestContext;
 import onsite.app.interview.reading.ScriptedReader;
-import onsite.app.platform.rounds.MockEvent;
-import onsite.app.platform.rounds.MockEventCodec;
 import onsite.app.platform.rounds.MockEventLog;
-import onsite.app.platform.rounds.MockRoundHistory;
 import onsite.app.platform.rounds.RoundPlan;
-import onsite.app.platform.session.SessionEventLog;
-import onsite.app.platform.session.SessionEventLog.StoredEvent;
-import onsite.app.platform.session.SessionEventLog.StoredSession;
 import onsite.app.platform.store.SessionId;
 import onsite.app.platform.store.Store;
 import onsite.app.platform.store.SubmissionId;
@@ -99,32 +94,36 @@ class DesignPagesTest {
     }
 
     @Test
-    void anOlderInterviewKeepsItsPointsAndVote() throws Exception {
-        SubmissionId id = SubmissionId.next(Instant.now(), new Random(1));
-        String room = "/design/news-feed/" + id.text();
-        post("/design/news-feed", Map.of());
-        try (Store store = Store.open(home.resolve("onsite.db"))) {
-            MockEventLog log = new MockEventLog(store.journal());
-            SessionId round = new MockRoundHistory(log)
-                    .about(ExerciseId.of("design:news-feed"))
-                    .getLast()
-                    .id();
-            MockEventCodec.append(log, round, new MockEvent.Opened(0, room), Instant.now());
-            MockEventCodec.append(
-                    log, round, new MockEvent.Scored(0, 3, "Nobody could follow.", Optional.empty()), Instant.now());
-            var events = Stream.of(
-                            Map.of("do", "begin", "design", "news-feed", "round", round.text()),
+    void anOlderInterviewKeepsItsPointsAndVote(@TempDir Path oldHome) throws Exception {
+        Instant then = Instant.now();
+        String id = SubmissionId.next(then, new Random(1)).text();
+        String round = SubmissionId.next(then, new Random(2)).text();
+        String room = "/design/news-feed/" + id;
+        var context = TestContext.of(oldHome, System.out);
+        try (Store store = Store.open(context.home().database())) {
+            var old = new OldRows(store.journal())
+                    .addEvent(round, "round", """
+        {'type':'design','name':'System design','minutes':45,
+         'items':[{'type':'design','exercise':'design:news-feed','minutes':45}]}""", then)
+                    .addEvent(round, "opened", "{'item':0,'address':'%s'}".formatted(room), then)
+                    .addEvent(round, "scored", "{'item':0,'points':3,'headline':'Nobody could follow.'}", then);
+            Stream.of(
+                            Map.of("do", "begin", "design", "news-feed", "round", round),
                             Map.of("do", "say", "text", "asdf asdf"),
                             Map.of("do", "end", "points", "3"),
                             Map.of("do", "guess", "guess", "no"))
-                    .map(fields -> new StoredEvent(fields, Instant.now()))
-                    .toList();
-            new SessionEventLog(store.journal(), DesignEntries.KIND).begin(new StoredSession(id, events));
+                    .forEach(fields -> old.addFields("design-interview", id, fields, then));
+            old.convert(context.migrations());
         }
-        assertThat(page(room))
-                .contains("Nobody could follow.", "Not enough to tell", "asdf asdf")
-                .doesNotContain("Get feedback", "Practice: how");
-        assertThat(page("/design/news-feed")).contains("3 of 20");
+
+        try (Server converted = Server.start(context, 0)) {
+            var client = new ApiClient(converted);
+            assertThat(RecordedVersion.readable(client.get(room).body()))
+                    .contains("Nobody could follow.", "Not enough to tell", "asdf asdf")
+                    .doesNotContain("Get feedback", "Practice: how");
+            assertThat(RecordedVersion.readable(client.get("/design/news-feed").body()))
+                    .contains("3 of 20");
+        }
     }
 
     @Test
@@ -255,7 +254,7 @@ class DesignPagesTest {
         SessionId round = SessionId.next(new Random(2));
         RoundPlan plan = RoundPlan.single(RoundType.DESIGN, ExerciseId.of("design:url-shortener"), 60);
         try (Store store = Store.open(home.resolve("onsite.db"))) {
-            MockEventCodec.append(new MockEventLog(store.journal()), round, plan.withRubrics(), Instant.now());
+            new MockEventLog(store.journal()).append(round, plan, Instant.now());
         }
 
         String room = post("/design/url-shortener?round=" + round.text(), Map.of());
@@ -449,7 +448,7 @@ class DesignPagesTest {
                 .toList();
         var plan = new RoundPlan(Optional.empty(), 1, RoundType.DESIGN, "Design", 60, items, OptionalDouble.empty());
         try (Store store = Store.open(home.resolve("onsite.db"))) {
-            MockEventCodec.append(new MockEventLog(store.journal()), round, plan.withCurrentRules(), Instant.now());
+            new MockEventLog(store.journal()).append(round, plan, Instant.now());
         }
         String room = post("/design/url-shortener?round=" + round.text(), Map.of());
         post(room + "/note", Map.of("api", "POST /links"));

@@ -14,6 +14,7 @@ import onsite.app.ApiClient;
 import onsite.app.PastedReadings;
 import onsite.app.RecordedCandidate.MovedClock;
 import onsite.app.RecordedPractice;
+import onsite.app.RecordedVersion;
 import onsite.app.Server;
 import onsite.app.TestContext;
 import onsite.app.TestGroup;
@@ -351,24 +352,16 @@ class PastedDesignsTest {
     }
 
     @Test
-    void aRoundWithDamagedFactsInAnExportBreaksNoPage(@TempDir Path other) throws Exception {
-        String question = pasteWithFacts();
-        String room = begin(question);
-        finish(room);
+    void anExportWithARoundsDamagedFactsIsRefused(@TempDir Path other) throws Exception {
+        finish(begin(pasteWithFacts()));
+        // Only the round's copy follows a `Freeze`.
+        String damaged = api.get("/export.json")
+                .body()
+                .replaceFirst("(?s)(\"Freeze\".*?\")Can people edit offline\\?", "$1Offline");
+        Path file = Files.writeString(other.resolve("export.json"), damaged);
 
-        // Only the round's copy is a string of JSON.
-        importInto(other, api.get("/export.json").body().replace("[\\\"Can people edit offline?", "[\\\"Offline"));
-
-        assertThat(page(question).text()).contains(SCALE);
-        assertThat(api.get(room).statusCode()).isEqualTo(404);
-        assertThat(api.get(page("/mocks")
-                                .expectFirst("a[href^=/interview/session/]")
-                                .attr("href"))
-                        .statusCode())
-                .isLessThan(500);
-        for (String path : List.of("/mocks", "/progress", "/today", "/erase")) {
-            page(path);
-        }
+        assertThat(RecordedVersion.ran(other, other, "import", file.toString()).err())
+                .contains("of kind 'design-interview'", "Nothing was imported.");
     }
 
     private void importInto(Path other, String export) throws Exception {

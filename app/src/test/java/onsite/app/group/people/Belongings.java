@@ -26,11 +26,13 @@ import onsite.app.platform.session.SessionEventLog;
 import onsite.app.platform.store.SubmissionId;
 import onsite.app.platform.web.Member;
 import onsite.app.platform.web.Role;
+import onsite.coach.session.TimedEvent;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Judgement;
 import onsite.exercise.Language;
 import onsite.exercise.Submission;
 import onsite.exercise.TestScope;
+import onsite.incident.shift.ShiftEvent;
 
 /// One of everything that a member can have, and a real address for every route.
 final class Belongings {
@@ -222,14 +224,12 @@ final class Belongings {
         own("/drill/{slug}/{id}", send("/drill/every-other-customer", Map.of("talk", "1")));
 
         SubmissionId shift = nextId();
-        var begun = Map.of("type", "begin", "second", "0", "exercise", "capacity:third-server");
-        var ended = Map.of("type", "end", "second", "0", "why", "broken", "text", PRIVATE);
-        var journal = group.store().journal(member.person());
-        new SessionEventLog(journal, ShiftEntries.KIND)
-                .begin(new SessionEventLog.StoredSession(
-                        shift, List.of(new SessionEventLog.StoredEvent(begun, Instant.now()))));
-        new SessionEventLog(journal, ShiftEntries.KIND)
-                .appendAt(shift, 1, new SessionEventLog.StoredEvent(ended, Instant.now()));
+        var begun =
+                new ShiftEvent.Begin(0, "capacity:third-server", Optional.empty(), Optional.empty(), Optional.empty());
+        var ended = new ShiftEvent.End(0, Optional.of(ShiftEvent.Ending.BROKEN), Optional.of(PRIVATE));
+        var shifts = new SessionEventLog<>(group.store().journal(member.person()), ShiftEntries.KIND);
+        shifts.append(shift, new TimedEvent<>(begun, Instant.now()));
+        shifts.append(shift, new TimedEvent<>(ended, Instant.now()));
         own("/capacity/{slug}/{id}", "/capacity/third-server/" + shift);
     }
 

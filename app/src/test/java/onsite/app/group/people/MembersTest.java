@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -30,6 +31,8 @@ import onsite.app.platform.session.SessionEventLog;
 import onsite.app.platform.store.SubmissionId;
 import onsite.app.platform.web.Member;
 import onsite.app.platform.web.Role;
+import onsite.coach.session.TimedEvent;
+import onsite.incident.shift.ShiftEvent;
 import org.jsoup.Jsoup;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -441,11 +444,11 @@ class MembersTest {
 
     @Test
     void noServerEndsAShopThatAnotherMayBeRunning() throws Exception {
-        var shifts = new SessionEventLog(one.store().journal(member("Otto").person()), ShiftEntries.KIND);
+        var shifts = new SessionEventLog<>(one.store().journal(member("Otto").person()), ShiftEntries.KIND);
         SubmissionId id = SubmissionId.next(CLOCK.instant(), new SecureRandom());
-        var begun = Map.of("type", "begin", "second", "0", "exercise", "capacity:third-server");
-        shifts.begin(new SessionEventLog.StoredSession(
-                id, List.of(new SessionEventLog.StoredEvent(begun, CLOCK.instant()))));
+        var begun =
+                new ShiftEvent.Begin(0, "capacity:third-server", Optional.empty(), Optional.empty(), Optional.empty());
+        shifts.append(id, new TimedEvent<>(begun, CLOCK.instant()));
         String page = "/capacity/third-server/" + id;
 
         ApiClient.assertProblem(other.signedIn("Otto").get(page), 409, "Another server");

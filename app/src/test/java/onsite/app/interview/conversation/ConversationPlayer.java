@@ -12,6 +12,7 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -30,23 +31,25 @@ import onsite.app.platform.registry.ExerciseStage;
 import onsite.app.platform.roundformats.Room;
 import onsite.app.platform.roundformats.RoundFormat;
 import onsite.app.platform.rounds.KeptRound;
-import onsite.app.platform.rounds.MockEventCodec;
+import onsite.app.platform.rounds.MockEvent;
 import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.RoundEntries;
 import onsite.app.platform.rounds.RoundPlan;
 import onsite.app.platform.session.SessionEventLog;
-import onsite.app.platform.session.SessionEventLog.StoredEvent;
-import onsite.app.platform.session.SessionEventLog.StoredSession;
 import onsite.app.platform.store.Journal;
 import onsite.app.platform.store.SessionId;
 import onsite.app.platform.store.SubmissionId;
+import onsite.app.platform.text.RecordJson;
+import onsite.coach.session.TimedEvent;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.Level;
 import onsite.exercise.interview.RoundType;
+import onsite.interviewer.Reply;
 import onsite.systemdesign.DesignInterview;
 import onsite.systemdesign.DesignInterviewCatalog;
 import onsite.systemdesign.ScaleRandomizer;
+import onsite.systemdesign.session.DesignEvent;
 import org.jsoup.Jsoup;
 
 /// Plays the steps of one conversation of `conversations.txt`, and says what each one stored, without any words.
@@ -178,7 +181,7 @@ abstract class ConversationPlayer {
         }
 
         private void append(RoundPlan plan) {
-            MockEventCodec.append(new MockEventLog(journal), id, plan.withCurrentRules(), clock.instant());
+            new MockEventLog(journal).append(id, plan, clock.instant());
         }
 
         private RoundSample sample() throws IOException {
@@ -209,8 +212,8 @@ abstract class ConversationPlayer {
         private int latestMessage() {
             return new MockEventLog(journal)
                     .of(id).stream()
-                            .filter(event -> event.kind() == MockEventLog.Kind.ASKED
-                                    || event.kind() == MockEventLog.Kind.APPROACH)
+                            .filter(event -> event.body() instanceof MockEvent.Asked
+                                    || event.body() instanceof MockEvent.Approach)
                             .mapToInt(MockEventLog.Event::seq)
                             .max()
                             .orElse(0);
@@ -272,17 +275,23 @@ abstract class ConversationPlayer {
             List<String> events = new ArrayList<>();
             String reading = "";
             for (MockEventLog.Event event : new MockEventLog(journal).of(id)) {
-                JsonNode body = event.body();
+                JsonNode body = RecordJson.tree((Record) event.body());
                 String message = reading.isEmpty()
-                        ? words(event.kind().id(), body.path("intent").asText(), costs(body))
+                        ? words(name(event.body()), body.path("intent").asText(""), costs(body))
                         : reading;
                 boolean reads = body.at("/reply/spoken/move").asText().equals("read-work");
                 reading = reads ? message : "";
-                if (!reads && event.seq() > 0 && event.kind() != MockEventLog.Kind.STAGE) {
-                    events.add(words(message, body.has("reply") ? reply(body.get("reply")) : ""));
+                if (!reads && event.seq() > 0 && !(event.body() instanceof MockEvent.Stage)) {
+                    events.add(words(message, body.hasNonNull("reply") ? reply(body.get("reply")) : ""));
                 }
             }
             return events;
+        }
+
+        private static String name(MockEvent event) {
+            return event instanceof MockEvent.Moved
+                    ? "item"
+                    : event.getClass().getSimpleName().toLowerCase(Locale.ROOT);
         }
 
         private static String costs(JsonNode body) {
@@ -297,9 +306,9 @@ abstract class ConversationPlayer {
                     reply.at("/spoken/plan").asBoolean() ? "plan" : "",
                     "->",
                     reply.at("/spoken/move").asText(),
-                    reply.has("facts") ? "facts=" + reply.get("facts") : "",
+                    reply.get("facts").isEmpty() ? "" : "facts=" + reply.get("facts"),
                     help(reply.at("/spoken/help").asText()),
-                    reply.has("model") ? "by-model" : "");
+                    reply.get("model").asText().isEmpty() ? "" : "by-model");
         }
 
         @Override
@@ -330,16 +339,17 @@ abstract class ConversationPlayer {
             this.slug = slug;
             DesignInterview interview =
                     Objects.requireNonNull(DESIGNS.interviews().get(new Slug(slug)));
-            Map<String, String> begin = Map.of(
-                    "do", "begin",
-                    "design", slug,
-                    "level", "senior",
-                    "numbers", ScaleRandomizer.text(interview.scale(Level.SENIOR)),
-                    "groundwork", "yes",
-                    "reader", "yes",
-                    "conversation", "yes");
-            new SessionEventLog(journal, DesignEntries.KIND)
-                    .begin(new StoredSession(id, List.of(new StoredEvent(begin, clock.instant()))));
+            var begin = new DesignEvent.Begin(
+                    slug,
+                    Optional.of(Level.SENIOR),
+                    ScaleRandomizer.text(interview.scale(Level.SENIOR)),
+                    "",
+                    true,
+                    "",
+                    "",
+                    "",
+                    true);
+            new SessionEventLog<>(journal, DesignEntries.KIND).append(id, new TimedEvent<>(begin, clock.instant()));
         }
 
         @Override
@@ -358,24 +368,27 @@ abstract class ConversationPlayer {
 
         @Override
         List<String> events() {
-            return new SessionEventLog(journal, DesignEntries.KIND)
+            return new SessionEventLog<>(journal, DesignEntries.KIND)
                     .find(id).orElseThrow().events().stream()
                             .skip(1)
-                            .map(event -> describe(event.fields()))
+                            .map(event -> describe(event.event()))
                             .toList();
         }
 
-        private static String describe(Map<String, String> event) {
-            if (!event.containsKey("move")) {
-                return words(event.getOrDefault("do", ""), event.getOrDefault("id", ""));
+        private static String describe(DesignEvent event) {
+            if (!(event instanceof DesignEvent.Talk talk)) {
+                return words(
+                        event.getClass().getSimpleName().toLowerCase(Locale.ROOT),
+                        RecordJson.tree((Record) event).path("id").asText());
             }
+            Reply reply = talk.reply();
             return words(
-                    event.getOrDefault("explains", "").isEmpty() ? "talk" : "explain",
+                    talk.explains() ? "explain" : "talk",
                     "->",
-                    event.getOrDefault("move", ""),
-                    event.getOrDefault("facts", "").isEmpty() ? "" : "facts=" + event.getOrDefault("facts", ""),
-                    help(event.getOrDefault("help", "")),
-                    event.getOrDefault("model", "").isEmpty() ? "" : "by-model");
+                    reply.move().id(),
+                    reply.facts().isEmpty() ? "" : "facts=" + String.join(" ", reply.facts()),
+                    help(String.valueOf(reply.help())),
+                    reply.model().isEmpty() ? "" : "by-model");
         }
 
         @Override

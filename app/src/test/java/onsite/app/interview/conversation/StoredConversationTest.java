@@ -8,37 +8,30 @@ import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.stream.Stream;
 import onsite.app.ApiClient;
+import onsite.app.OldRows;
 import onsite.app.Server;
 import onsite.app.TestContext;
-import onsite.app.exercises.systemdesign.DesignEntries;
 import onsite.app.interview.mock.CodeSnapshots;
-import onsite.app.platform.compat.RuleVersion;
-import onsite.app.platform.modelclient.StoredRemark;
+import onsite.app.platform.command.CommandContext;
+import onsite.app.platform.rounds.KeptRound;
 import onsite.app.platform.rounds.MockEvent;
-import onsite.app.platform.rounds.MockEventCodec;
 import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.RoundEntries;
 import onsite.app.platform.rounds.RoundPlan;
 import onsite.app.platform.rounds.RoundState;
-import onsite.app.platform.session.SessionEventLog;
-import onsite.app.platform.session.SessionEventLog.StoredEvent;
-import onsite.app.platform.session.SessionEventLog.StoredSession;
 import onsite.app.platform.store.Journal;
-import onsite.app.platform.store.JournalEntryKind;
 import onsite.app.platform.store.SessionId;
 import onsite.app.platform.store.SubmissionId;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.RoundType;
-import onsite.interviewer.Costs;
 import onsite.interviewer.Move;
 import onsite.interviewer.Reply;
 import onsite.interviewer.SaidLine;
 import onsite.interviewer.SavedLines;
+import onsite.migrations.Migrations;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.AfterAll;
@@ -58,6 +51,7 @@ class StoredConversationTest {
     @TempDir
     private static Path home;
 
+    private static Migrations migrations;
     private static Server server;
     private static ApiClient api;
     private static Journal journal;
@@ -67,7 +61,9 @@ class StoredConversationTest {
 
     @BeforeAll
     static void start() {
-        server = Server.start(TestContext.of(home, System.err), 0);
+        CommandContext context = TestContext.of(home, System.err);
+        migrations = context.migrations();
+        server = Server.start(context, 0);
         api = new ApiClient(server);
         journal = server.store().journal();
     }
@@ -78,7 +74,19 @@ class StoredConversationTest {
     }
 
     private void add(MockEvent event) {
-        MockEventCodec.append(new MockEventLog(journal), id, event, Instant.now());
+        new MockEventLog(journal).append(id, event, Instant.now());
+    }
+
+    private OldRows addOld(String kind, String body) {
+        return new OldRows(journal).addEvent(id.text(), kind, body, Instant.now());
+    }
+
+    /// @param flags more fields of the plan, each followed by a comma
+    private OldRows beginOld(String type, String exercise, String flags) {
+        String item = "{'type':'%s','exercise':'%s','minutes':45}".formatted(type, exercise);
+        return addOld(
+                "round",
+                "{%s'number':1,'type':'%s','name':'A round','minutes':45,'items':[%s]}".formatted(flags, type, item));
     }
 
     private static void post(String address, Map<String, String> fields) throws Exception {
@@ -111,7 +119,7 @@ class StoredConversationTest {
 
     @Test
     void aLineKeepsItsWordsOnceItsSaid() throws Exception {
-        add(RoundPlan.single(TWO_SUM, 45).withCurrentRules());
+        add(RoundPlan.single(TWO_SUM, 45));
         var opening = SaidLine.scripted(0, "opening", Reply.of(Move.OPEN, "These were the words back then."));
         journal.results(RoundEntries.LINES)
                 .keep(state().conversation(0), new SavedLines(0, List.of(opening)), _ -> false, Instant.now());
@@ -125,7 +133,7 @@ class StoredConversationTest {
 
     @Test
     void aTurnStoresTheCodeIfItChanged() throws Exception {
-        add(RoundPlan.single(TWO_SUM, 45).withCurrentRules());
+        add(RoundPlan.single(TWO_SUM, 45));
         int before = say("Hello.");
         type("seen = {}");
         int first = say("Give me a second.");
@@ -151,8 +159,7 @@ class StoredConversationTest {
 
     @Test
     void aCorrectedIntroductionStillComesBeforeTheQuestion() throws Exception {
-        add(RoundPlan.single(RoundType.BEHAVIORAL, ExerciseId.question(new Slug("led-a-project")), 20)
-                .withCurrentRules());
+        add(RoundPlan.single(RoundType.BEHAVIORAL, ExerciseId.question(new Slug("led-a-project")), 20));
         post(round + "/answer", Map.of("item", "0", "text", "I build payment cisterns."));
         page(round);
         post(round + "/answer", Map.of("item", "0", "text", "I build payment systems.", "correct", "1"));
@@ -164,47 +171,52 @@ class StoredConversationTest {
 
     @Test
     void anUnfinishedRoundKeepsItsLinesAndGoesOnUnderTodaysRules() throws Exception {
-        add(RoundPlan.single(TWO_SUM, 45));
-        add(new MockEvent.Approach(0, "I'd try every pair with two loops.", new Costs("n^2", "1"), Optional.empty()));
-        var remark = new JournalEntryKind.Fields(Map.of("turn", "1", "model", "tiny", "text", "Which work repeats?"));
-        journal.entries(StoredRemark.KIND).append(state().conversation(0), remark, Instant.now());
+        beginOld("coding", "problem:two-sum", "");
+        addOld("approach", "{'item':0,'text':'I would try every pair with two loops.','time':'n^2','space':'1'}")
+                .addFields(
+                        "remark",
+                        "round/" + id + "/0",
+                        Map.of("turn", "1", "model", "tiny", "text", "Which work repeats?"),
+                        Instant.now())
+                .convert(migrations);
 
         say("Can I have a hint?");
 
         Document page = page(round);
-        assertThat(page.select("#new-rules").text()).isEqualTo(RuleVersion.NOTICE);
+
         assertThat(page.select("#talk-log").text())
                 .containsSubsequence(
                         "every pair", "Can you do better?", "(AI: tiny) Which work repeats?", "Can I have a hint?");
         assertThat(page.select("#hint-0")).isNotEmpty();
 
         post(round + "/end", Map.of());
-        assertThat(state().plan().rules()).isEqualTo(RuleVersion.CURRENT);
+        assertThat(state().plan().reader()).isTrue();
     }
 
     @Test
-    void aRoundThatEndedEarlierOrHasAFriendKeepsItsRules() {
-        add(RoundPlan.single(TWO_SUM, 45).withFriend());
-        assertThat(state().plan().rules()).isEqualTo(RuleVersion.BEFORE_READERS);
+    void anOldRoundWithAFriendGetsNoReader() {
+        beginOld("coding", "problem:two-sum", "'shared':true,").convert(migrations);
 
-        SessionId earlier = SessionId.next(new SecureRandom());
-        for (MockEvent event : List.of(
-                RoundPlan.single(TWO_SUM, 45).withRubrics(),
-                new MockEvent.Ended(OptionalInt.empty(), OptionalInt.empty()))) {
-            MockEventCodec.append(new MockEventLog(journal), earlier, event, Instant.now());
-        }
-        assertThat(RoundState.of(new MockEventLog(journal).of(earlier))
-                        .orElseThrow()
-                        .plan()
-                        .rules())
-                .isEqualTo(RuleVersion.BEFORE_CONVERSATIONS);
+        assertThat(state().plan())
+                .extracting(RoundPlan::reader, RoundPlan::binding)
+                .containsExactly(false, false);
+    }
+
+    @Test
+    void aRoundThatEndedEarlierKeepsItsRules() {
+        beginOld("coding", "problem:two-sum", "'rubrics':true,");
+        addOld("ended", "{}").convert(migrations);
+
+        assertThat(state().plan())
+                .extracting(RoundPlan::reader, RoundPlan::binding)
+                .containsExactly(true, false);
+        assertThat(journal.results(KeptRound.KIND).all(id.text())).hasSize(1);
     }
 
     @Test
     void notesOfAnUnfinishedRoundShowInItsNewConversation() throws Exception {
-        add(RoundPlan.single(RoundType.DEBUGGING, ExerciseId.of("squash:bank-import"), 45)
-                .withRubrics());
-        add(new MockEvent.Notes(0, "The date filter looks wrong."));
+        beginOld("debugging", "squash:bank-import", "'rubrics':true,");
+        addOld("notes", "{'item':0,'text':'The date filter looks wrong.'}").convert(migrations);
 
         assertThat(page(round).select("#talk-log .me").text()).contains("The date filter looks wrong.");
     }
@@ -212,19 +224,19 @@ class StoredConversationTest {
     @Test
     void anUnfinishedDesignKeepsItsLinesAndGoesOnUnderTodaysRules() throws Exception {
         SubmissionId session = SubmissionId.next(Instant.now(), new SecureRandom());
-        List<StoredEvent> events = Stream.of(
+        var rows = new OldRows(journal);
+        Stream.of(
                         Map.of("do", "begin", "design", "url-shortener", "level", "senior"),
                         Map.of("do", "say", "text", "Peak?", "maybe", "peak", "intent", "ask"),
                         Map.of("do", "go", "step", "estimate"))
-                .map(fields -> new StoredEvent(fields, Instant.now()))
-                .toList();
-        new SessionEventLog(journal, DesignEntries.KIND).begin(new StoredSession(session, events));
+                .forEach(fields -> rows.addFields("design-interview", session.text(), fields, Instant.now()));
+        rows.convert(migrations);
         String room = "/design/url-shortener/" + session.text();
 
         post(room + "/say", Map.of("text", "3 million a day times 101 over 86,400 is about 3,500 a second."));
 
         Document page = page(room);
-        assertThat(page.select("#new-rules").text()).isEqualTo(RuleVersion.NOTICE);
+
         assertThat(page.select("#talk-log").text()).containsSubsequence("Peak?", "Do you mean this?", "I have 3,500/s");
         assertThat(saved("design/" + session.text()))
                 .contains("Do you mean this?")

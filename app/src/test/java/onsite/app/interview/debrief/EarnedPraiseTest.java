@@ -20,7 +20,6 @@ import onsite.app.Server;
 import onsite.app.TestContent;
 import onsite.app.TestContext;
 import onsite.app.interview.reading.ScriptedReader;
-import onsite.app.platform.rounds.MockEventCodec;
 import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.RoundPlan;
 import onsite.app.platform.store.SessionId;
@@ -96,11 +95,8 @@ class EarnedPraiseTest {
         static Round begin(RoundType type, String exercise) {
             CLOCK.pass(Duration.ofDays(1));
             var round = new Round(SessionId.next(RANDOM));
-            MockEventCodec.append(
-                    new MockEventLog(server.store().journal()),
-                    round.id,
-                    RoundPlan.single(type, ExerciseId.of(exercise), 45).withCurrentRules(),
-                    CLOCK.instant());
+            new MockEventLog(server.store().journal())
+                    .append(round.id, RoundPlan.single(type, ExerciseId.of(exercise), 45), CLOCK.instant());
             return round;
         }
 

@@ -23,7 +23,6 @@ import onsite.app.Server;
 import onsite.app.TestContent;
 import onsite.app.TestContext;
 import onsite.app.platform.rounds.MockEvent;
-import onsite.app.platform.rounds.MockEventCodec;
 import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.RoundPlan;
 import onsite.app.platform.rounds.RoundState;
@@ -102,7 +101,7 @@ class CompanyRoundsTest {
         var problem = new RoundPlan.Item(RoundType.CODING, ExerciseId.of("subarray-sum"), 45, true, false);
         var plan = new RoundPlan(
                 Optional.empty(), 1, RoundType.CODING, "Coding", 45, List.of(problem), OptionalDouble.empty());
-        MockEventCodec.append(new MockEventLog(server.store().journal()), id, plan.withCurrentRules(), CLOCK.instant());
+        new MockEventLog(server.store().journal()).append(id, plan, CLOCK.instant());
         String round = "/interview/session/" + id;
         post(
                 round + "/ask",
@@ -220,8 +219,7 @@ class CompanyRoundsTest {
     void aComplexityThatOvertakesTheVerdictIsAnAnswer() throws Exception {
         String round = solvedWithoutRuns(TRACE, "2");
         var whileJudging = new MockEvent.Approach(0, "O(n) time and space.", new Costs("n", "n"), Optional.empty());
-        MockEventCodec.append(
-                new MockEventLog(server.store().journal()), state(round).id(), whileJudging, CLOCK.instant());
+        new MockEventLog(server.store().journal()).append(state(round).id(), whileJudging, CLOCK.instant());
 
         assertThat(debrief(round))
                 .contains("Your code is right")

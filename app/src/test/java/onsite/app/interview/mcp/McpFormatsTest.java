@@ -28,7 +28,6 @@ import onsite.app.platform.registry.ExerciseStage;
 import onsite.app.platform.roundformats.Room;
 import onsite.app.platform.roundformats.RoundFormat;
 import onsite.app.platform.roundformats.RoundFormats;
-import onsite.app.platform.rounds.MockEventCodec;
 import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.RoundPlan;
 import onsite.app.platform.rounds.RoundState;
@@ -195,8 +194,8 @@ class McpFormatsTest {
             format = FORMATS.named(name).orElseThrow();
             sample = RoundSample.of(name);
             exercise = new ExerciseId(format.kind(), new Slug(sample.slug()));
-            RoundPlan plan = RoundPlan.single(format.countsAs(), exercise, 60).withCurrentRules();
-            MockEventCodec.append(new MockEventLog(server.store().journal()), id, plan, Instant.now());
+            RoundPlan plan = RoundPlan.single(format.countsAs(), exercise, 60);
+            new MockEventLog(server.store().journal()).append(id, plan, Instant.now());
             room = format.room() instanceof Room.OwnPage
                     ? post(ExerciseRegistry.address(exercise) + "?round=" + id, Map.of("language", "python"))
                     : "";

@@ -2,8 +2,6 @@ package onsite.app.interview.mock;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -11,9 +9,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.OptionalInt;
 import java.util.Random;
+import onsite.app.platform.rounds.InterviewerReply;
+import onsite.app.platform.rounds.MockEvent;
+import onsite.app.platform.rounds.MockEvent.Approach;
+import onsite.app.platform.rounds.MockEvent.Asked;
+import onsite.app.platform.rounds.MockEvent.Graded;
+import onsite.app.platform.rounds.MockEvent.Hint;
+import onsite.app.platform.rounds.MockEvent.Moved;
+import onsite.app.platform.rounds.MockEvent.Run;
+import onsite.app.platform.rounds.MockEvent.Stage;
+import onsite.app.platform.rounds.MockEvent.Withdrawn;
 import onsite.app.platform.rounds.MockEventLog.Event;
-import onsite.app.platform.rounds.MockEventLog.Kind;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundPlan;
 import onsite.app.platform.rounds.RoundState;
@@ -21,18 +29,34 @@ import onsite.app.platform.store.SessionId;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.interview.Grade;
 import onsite.exercise.interview.RoundType;
+import onsite.interviewer.Costs;
 import org.junit.jupiter.api.Test;
 
 class RoundReplayTest {
     private static final Instant NOON = Instant.parse("2026-11-24T12:00:00Z");
     private static final SessionId ID = SessionId.next(new Random(1));
 
+    private static final MockEvent PAUSED = new MockEvent.Paused(OptionalInt.empty());
+    private static final MockEvent RESUMED = new MockEvent.Resumed(OptionalInt.empty());
+    private static final MockEvent ENDED = new MockEvent.Ended(OptionalInt.empty());
+
     private final List<Event> events = new ArrayList<>();
 
-    private RoundReplayTest at(int second, Kind kind, String body) throws Exception {
-        JsonNode json = new ObjectMapper().readTree(body.replace('\'', '"'));
-        events.add(new Event(ID, events.size(), kind, json, NOON.plusSeconds(second)));
+    private RoundReplayTest at(int second, MockEvent event) {
+        events.add(new Event(ID, events.size(), event, NOON.plusSeconds(second)));
         return this;
+    }
+
+    private static MockEvent asked(String text, int question) {
+        return new Asked(0, text, OptionalInt.of(question), Optional.empty(), Optional.empty(), Optional.empty());
+    }
+
+    private static MockEvent predicted(Grade grade) {
+        return new MockEvent.Predicted(OptionalInt.empty(), Optional.empty(), Map.of("testing", grade));
+    }
+
+    private static MockEvent graded(Grade grade, String by) {
+        return new Graded(Map.of("testing", grade), by, Optional.empty());
     }
 
     private RoundReplayTest begun() {
@@ -46,7 +70,7 @@ class RoundReplayTest {
                         new RoundPlan.Item(RoundType.CODING, ExerciseId.of("two-sum"), 35),
                         new RoundPlan.Item(RoundType.BEHAVIORAL, ExerciseId.of("question:led-a-project"), 10)),
                 OptionalDouble.of(0.25));
-        events.add(new Event(ID, 0, Kind.ROUND, plan.json(), NOON));
+        events.add(new Event(ID, 0, plan, NOON));
         return this;
     }
 
@@ -64,10 +88,8 @@ class RoundReplayTest {
     }
 
     @Test
-    void timeGoesToTheStageAndTheExerciseThatAreOn() throws Exception {
-        begun().at(60, Kind.STAGE, "{'item':0,'stage':1}")
-                .at(100, Kind.ITEM, "{'item':1}")
-                .at(130, Kind.ITEM, "{'item':0}");
+    void timeGoesToTheStageAndTheExerciseThatAreOn() {
+        begun().at(60, new Stage(0, 1)).at(100, new Moved(1)).at(130, new Moved(0));
 
         RoundState state = state();
 
@@ -78,11 +100,19 @@ class RoundReplayTest {
     }
 
     @Test
-    void anUnclearQuestionGetsItsAnswerWhenTheCandidateSaysWhatItMeans() throws Exception {
-        begun().at(1, Kind.ASKED, "{'item':0,'text':'hmm, sizes?','maybe':[2,0]}")
-                .at(2, Kind.ASKED, "{'item':0,'text':'sorted?','question':1}")
-                .at(3, Kind.ASKED, "{'item':0,'question':2}")
-                .at(4, Kind.ASKED, "{'item':0,'question':0}");
+    void anUnclearQuestionGetsItsAnswerWhenTheCandidateSaysWhatItMeans() {
+        begun().at(
+                        1,
+                        new Asked(
+                                0,
+                                "hmm, sizes?",
+                                OptionalInt.empty(),
+                                Optional.of(List.of(2, 0)),
+                                Optional.empty(),
+                                Optional.empty()))
+                .at(2, asked("sorted?", 1))
+                .at(3, asked("", 2))
+                .at(4, asked("", 0));
 
         List<RoundExerciseState.Asked> asked = state().items().getFirst().asked();
 
@@ -93,10 +123,10 @@ class RoundReplayTest {
     }
 
     @Test
-    void aWithdrawnApproachLeavesNoTrace() throws Exception {
-        begun().at(1, Kind.APPROACH, "{'item':0,'text':'sorted','reply':{'topic':'steps','question':'How?'}}")
-                .at(1, Kind.STAGE, "{'item':0,'stage':1}")
-                .at(2, Kind.WITHDRAWN, "{'item':0,'message':1}");
+    void aWithdrawnApproachLeavesNoTrace() {
+        begun().at(1, new Approach(0, "sorted", Costs.NONE, Optional.of(InterviewerReply.NONE)))
+                .at(1, new Stage(0, 1))
+                .at(2, new Withdrawn(0, 1));
 
         RoundExerciseState item = state().items().getFirst();
 
@@ -106,37 +136,37 @@ class RoundReplayTest {
     }
 
     @Test
-    void noTimePassesInAPauseNorAfterTheEnd() throws Exception {
-        begun().at(10, Kind.PAUSED, "{}").at(10_000, Kind.RESUMED, "{}").at(10_005, Kind.ENDED, "{}");
+    void noTimePassesInAPauseNorAfterTheEnd() {
+        begun().at(10, PAUSED).at(10_000, RESUMED).at(10_005, ENDED);
 
         assertThat(state().used(second(50_000))).isEqualTo(Duration.ofSeconds(15));
         assertThat(state().ended()).isTrue();
     }
 
     @Test
-    void aClockThatIsSetBackTakesNoTimeAway() throws Exception {
-        begun().at(60, Kind.STAGE, "{'item':0,'stage':1}").at(20, Kind.STAGE, "{'item':0,'stage':2}");
+    void aClockThatIsSetBackTakesNoTimeAway() {
+        begun().at(60, new Stage(0, 1)).at(20, new Stage(0, 2));
 
         assertThat(state().used(second(0))).isEqualTo(Duration.ofSeconds(60));
     }
 
     @Test
-    void withAFriendCodeMayRunOnceThereIsAnApproachAndATest() throws Exception {
+    void withAFriendCodeMayRunOnceThereIsAnApproachAndATest() {
         begun();
         assertThat(state().items().getFirst().mayRun()).isFalse();
-        at(1, Kind.APPROACH, "{'item':0,'text':'hash','time':'n','space':'n'}");
+        at(1, new Approach(0, "hash", new Costs("n", "n"), Optional.empty()));
         assertThat(state().items().getFirst().mayRun()).isFalse();
-        at(2, Kind.TEST, "{'item':0,'input':'[[1,2],3]','expected':'[0,1]'}");
+        at(2, new MockEvent.Test(0, "[[1,2],3]", "[0,1]", ""));
         assertThat(state().items().getFirst().mayRun()).isTrue();
         assertThat(state().items().get(1).mayRun()).isFalse();
     }
 
     @Test
-    void nothingIsAddedAfterTheEndButGrades() throws Exception {
-        begun().at(5, Kind.ENDED, "{}")
-                .at(6, Kind.HINT, "{'item':0,'hint':0,'given':true}")
-                .at(7, Kind.PREDICTED, "{'grades':{'testing':'yes'}}")
-                .at(8, Kind.GRADED, "{'grades':{'testing':'no'},'by':'self'}");
+    void nothingIsAddedAfterTheEndButGrades() {
+        begun().at(5, ENDED)
+                .at(6, new Hint(0, OptionalInt.of(0), true))
+                .at(7, predicted(Grade.YES))
+                .at(8, graded(Grade.NO, "self"));
 
         assertThat(state().items().getFirst().hints()).isEmpty();
         assertThat(state().guess()).contains(Grade.YES);
@@ -144,55 +174,52 @@ class RoundReplayTest {
     }
 
     @Test
-    void theEndCanBeUndoneForAMinute() throws Exception {
-        begun().at(100, Kind.ENDED, "{}").at(160, Kind.RESUMED, "{}");
+    void theEndCanBeUndoneForAMinute() {
+        begun().at(100, ENDED).at(160, RESUMED);
         assertThat(state().ended()).isTrue();
         assertThat(state().undoEndWithin(second(130))).isEqualTo(Duration.ofSeconds(30));
 
         events.removeLast();
-        at(159, Kind.RESUMED, "{}").at(200, Kind.HINT, "{'item':0,'hint':0}");
+        at(159, RESUMED).at(200, new Hint(0, OptionalInt.of(0), false));
         assertThat(state().ended()).isFalse();
         assertThat(state().items().getFirst().hints()).hasSize(1);
         assertThat(state().used(second(209))).isEqualTo(Duration.ofSeconds(150));
     }
 
     @Test
-    void theEndCannotBeUndoneOnceGradesArePredicted() throws Exception {
-        begun().at(5, Kind.ENDED, "{}")
-                .at(6, Kind.PREDICTED, "{'grades':{'testing':'yes'}}")
-                .at(7, Kind.RESUMED, "{}");
+    void theEndCannotBeUndoneOnceGradesArePredicted() {
+        begun().at(5, ENDED).at(6, predicted(Grade.YES)).at(7, RESUMED);
 
         assertThat(state().ended()).isTrue();
     }
 
     @Test
-    void aPredictionIsMadeOnceAndComesBeforeOnesOwnGrades() throws Exception {
-        begun().at(5, Kind.ENDED, "{}").at(6, Kind.GRADED, "{'grades':{'testing':'no'},'by':'self'}");
+    void aPredictionIsMadeOnceAndComesBeforeOnesOwnGrades() {
+        begun().at(5, ENDED).at(6, graded(Grade.NO, "self"));
         assertThat(state().given()).isEmpty();
 
-        at(7, Kind.PREDICTED, "{'grades':{'testing':'yes'}}")
-                .at(8, Kind.PREDICTED, "{'grades':{'testing':'strong-no'}}");
+        at(7, predicted(Grade.YES)).at(8, predicted(Grade.STRONG_NO));
         assertThat(state().guess()).contains(Grade.YES);
     }
 
     @Test
-    void theInterviewersGradesStandBeforeOnesOwn() throws Exception {
-        begun().at(5, Kind.ENDED, "{}")
-                .at(6, Kind.PREDICTED, "{'grades':{'testing':'yes'}}")
-                .at(7, Kind.GRADED, "{'grades':{'testing':'strong-yes'},'by':'self'}")
-                .at(8, Kind.GRADED, "{'grades':{'testing':'no'},'by':'interviewer'}");
+    void theInterviewersGradesStandBeforeOnesOwn() {
+        begun().at(5, ENDED)
+                .at(6, predicted(Grade.YES))
+                .at(7, graded(Grade.STRONG_YES, "self"))
+                .at(8, graded(Grade.NO, "interviewer"));
 
         assertThat(state().given()).isEqualTo(Map.of("testing", Grade.NO));
     }
 
     @Test
-    void aDamagedEventIsPassedOver() throws Exception {
-        begun().at(1, Kind.HINT, "{'item':7,'hint':0}")
-                .at(2, Kind.HINT, "{'item':0,'hint':'first'}")
-                .at(3, Kind.STAGE, "{'item':0,'stage':-4}")
-                .at(4, Kind.ITEM, "{'item':99}")
-                .at(5, Kind.RUN, "{'item':0,'submission':'../..'}")
-                .at(6, Kind.GRADED, "{'grades':5}");
+    void anEventThatMakesNoSenseIsPassedOver() {
+        begun().at(1, new Hint(7, OptionalInt.of(0), false))
+                .at(2, new Hint(0, OptionalInt.empty(), false))
+                .at(3, new Stage(0, -4))
+                .at(4, new Moved(99))
+                .at(5, new Run(0, Optional.empty()))
+                .at(6, new Graded(Map.of(), "", Optional.empty()));
 
         assertThat(state().item()).isZero();
         assertThat(state().items().getFirst().hints()).isEmpty();

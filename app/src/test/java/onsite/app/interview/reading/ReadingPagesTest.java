@@ -19,6 +19,7 @@ import java.util.Random;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import onsite.app.ApiClient;
+import onsite.app.OldRows;
 import onsite.app.PastedReadings;
 import onsite.app.RecordedCandidate.MovedClock;
 import onsite.app.RecordedPractice;
@@ -27,7 +28,6 @@ import onsite.app.Server;
 import onsite.app.TestContext;
 import onsite.app.platform.modelclient.ChatServer;
 import onsite.app.platform.rounds.MockEvent;
-import onsite.app.platform.rounds.MockEventCodec;
 import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.ReadingStore;
 import onsite.app.platform.rounds.ReadingView;
@@ -43,6 +43,7 @@ import onsite.exercise.interview.RoundType;
 import onsite.localmodels.speech.SpeechTranscript;
 import onsite.localmodels.speech.TimeRange;
 import onsite.localmodels.speech.Utterance;
+import onsite.migrations.Migrations;
 import onsite.rubrics.AnswerType;
 import onsite.rubrics.Finding;
 import onsite.rubrics.Reading;
@@ -68,6 +69,7 @@ class ReadingPagesTest {
     @TempDir
     private static Path home;
 
+    private static Migrations migrations;
     private static Server server;
     private static ApiClient api;
     private static PastedReadings chat;
@@ -84,6 +86,7 @@ class ReadingPagesTest {
     @BeforeAll
     static void start() {
         var context = TestContext.of(home, System.out, CLOCK);
+        migrations = context.migrations();
         server = Server.start(context, 0);
         api = new ApiClient(server);
         chat = new PastedReadings(api);
@@ -133,31 +136,51 @@ class ReadingPagesTest {
             return round;
         }
 
-        static Round ofTwoStories() {
-            var second = new RoundPlan.Item(RoundType.BEHAVIORAL, ExerciseId.question(new Slug("greatest-impact")), 10);
-            List<RoundPlan.Item> items = List.of(BEHAVIORAL.items().getFirst(), second);
-            return begin(new RoundPlan(
-                            Optional.empty(), 1, RoundType.BEHAVIORAL, "Stories", 20, items, OptionalDouble.empty())
-                    .withRubrics());
+        /// Such a round doesn't mind the interviewer's open questions.
+        static RoundPlan lenient(RoundPlan plan) {
+            return new RoundPlan(
+                    plan.loop(),
+                    plan.number(),
+                    plan.type(),
+                    plan.name(),
+                    plan.minutes(),
+                    plan.items(),
+                    plan.foreseen(),
+                    false,
+                    true,
+                    false,
+                    false);
         }
 
-        static Round telling(String story) throws Exception {
-            Round round = begin(BEHAVIORAL.withRubrics());
+        static Round introduced(RoundPlan plan) throws Exception {
+            Round round = begin(plan);
+            post(round.address() + "/answer", Map.of("item", "0", "aloud", "yes")); // skips the introduction
+            return round;
+        }
+
+        static Round ofTwoStories() throws Exception {
+            var second = new RoundPlan.Item(RoundType.BEHAVIORAL, ExerciseId.question(new Slug("greatest-impact")), 10);
+            List<RoundPlan.Item> items = List.of(BEHAVIORAL.items().getFirst(), second);
+            return introduced(lenient(new RoundPlan(
+                    Optional.empty(), 1, RoundType.BEHAVIORAL, "Stories", 20, items, OptionalDouble.empty())));
+        }
+
+        static Round telling(RoundPlan plan, String story) throws Exception {
+            Round round = introduced(plan);
             post(round.address() + "/answer", Map.of("item", "0", "text", story));
             return round;
         }
 
         static Round told(String story) throws Exception {
-            return telling(story).finish();
+            return telling(lenient(BEHAVIORAL), story).finish();
         }
 
         void add(MockEvent event) {
-            MockEventCodec.append(new MockEventLog(store.journal()), id, event, CLOCK.instant());
+            new MockEventLog(store.journal()).append(id, event, CLOCK.instant());
         }
 
-        /// As format 226 did, whose rules don't mind the interviewer's open questions.
         Round finish() throws Exception {
-            add(new MockEvent.Ended(OptionalInt.empty(), OptionalInt.empty()));
+            add(new MockEvent.Ended(OptionalInt.empty()));
             post(address() + "/predict", Map.of("guess", "yes"));
             return this;
         }
@@ -466,7 +489,7 @@ class ReadingPagesTest {
 
     @Test
     void aFriendsGradesDoNotStandInForTheReadingOfAnApproach() throws Exception {
-        Round round = Round.begin(RoundPlan.single(new Slug("two-sum"), 45).withRubrics());
+        Round round = Round.begin(Round.lenient(RoundPlan.single(new Slug("two-sum"), 45)));
         post(round.address() + "/approach", Map.of("item", "0", "text", "I keep a map.", "time", "n", "space", "n"));
         CLOCK.pass(Duration.ofMinutes(30));
         round.finish().add(new MockEvent.Graded(Map.of("communication", Grade.YES), "interviewer", Optional.empty()));
@@ -502,7 +525,7 @@ class ReadingPagesTest {
 
     @Test
     void aTranscriptThatArrivesAfterTheDebriefGetsAReader() throws Exception {
-        Round round = Round.begin(Round.BEHAVIORAL.withRubrics()).finish();
+        Round round = Round.begin(Round.BEHAVIORAL).finish();
         assertThat(round.debrief()).contains("Not enough to tell");
         transcribe(round, STORY);
 
@@ -534,7 +557,7 @@ class ReadingPagesTest {
 
     @Test
     void aRoundIsReadOnlyAfterItsEndWhichThenCannotBeUndone() throws Exception {
-        Round round = Round.telling(STORY);
+        Round round = Round.telling(Round.BEHAVIORAL, STORY);
         assertThat(api.get(round.read()).statusCode()).isEqualTo(404);
         post(round.address() + "/end", Map.of());
         chat.read(round.subject(), ScriptedReader.CONVINCED);
@@ -554,10 +577,30 @@ class ReadingPagesTest {
         return round;
     }
 
+    private static Round gradedByFriendBeforeReaders() {
+        var round = new Round(SessionId.next(RANDOM));
+        String id = round.id().text();
+        Instant began = CLOCK.instant();
+        CLOCK.pass(Duration.ofMinutes(30));
+        String plan = """
+                {'number':1,'type':'design','name':'Design','minutes':45,'items':[
+                {'type':'design','exercise':'design:url-shortener','minutes':35},
+                {'type':'behavioral','exercise':'question:made-a-mistake','minutes':10}]}""";
+        new OldRows(server.store().journal())
+                .addEvent(id, "round", plan, began)
+                .addEvent(
+                        id, "scored", "{'item':0,'points':17,'headline':'Your drawing holds up.','vote':'yes'}", began)
+                .addEvent(id, "ended", "{}", CLOCK.instant())
+                .addEvent(id, "predicted", "{'guess':'yes'}", CLOCK.instant())
+                .addEvent(id, "graded", "{'grades':{'communication':'no'},'by':'interviewer'}", CLOCK.instant())
+                .convert(migrations);
+        return round;
+    }
+
     @Test
     void aFriendsGradesDecideTheWordsButAStoredRoundKeepsItsVote() throws Exception {
         var design = new RoundPlan.Item(RoundType.DESIGN, ExerciseId.of("design:url-shortener"), 35);
-        var stored = new RoundPlan(
+        var plan = new RoundPlan(
                 Optional.empty(),
                 1,
                 RoundType.DESIGN,
@@ -565,12 +608,12 @@ class ReadingPagesTest {
                 45,
                 List.of(design, Round.BEHAVIORAL.items().getFirst()),
                 OptionalDouble.empty());
-        assertThat(stored.json().has("rubrics")).isFalse();
-        Round old = gradedByFriend(stored);
+
+        Round old = gradedByFriendBeforeReaders();
 
         assertThat(old.debrief()).contains("17 of 20: Yes").doesNotContain("Get feedback");
         assertThat(api.get(old.read()).statusCode()).isEqualTo(404);
-        assertThat(gradedByFriend(stored.withRubrics()).debrief())
+        assertThat(gradedByFriend(plan).debrief())
                 .contains("Your drawing holds up. Your interviewer voted no.")
                 .doesNotContain("17 of 20: Yes");
     }

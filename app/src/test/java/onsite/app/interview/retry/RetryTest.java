@@ -16,7 +16,6 @@ import onsite.app.TestContext;
 import onsite.app.interview.advice.PracticeRounds;
 import onsite.app.interview.room.RoundClient;
 import onsite.app.platform.rounds.MockEvent;
-import onsite.app.platform.rounds.MockEventCodec;
 import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.store.SessionId;
 import onsite.app.platform.store.Store;
@@ -130,11 +129,8 @@ class RetryTest {
         round.send("submit", PracticeRounds.WINDOW_BUG);
         try (Store store = Store.open(home.resolve("onsite.db"))) {
             var id = new SessionId(round.address().replace("/interview/session/", ""));
-            MockEventCodec.append(
-                    new MockEventLog(store.journal()),
-                    id,
-                    new MockEvent.Ended(OptionalInt.empty(), OptionalInt.empty()),
-                    CLOCK.instant());
+            new MockEventLog(store.journal())
+                    .append(id, new MockEvent.Ended(OptionalInt.empty(), false), CLOCK.instant());
         }
         rounds.post(round.address() + "/predict", Map.of("guess", "no"));
 

@@ -18,7 +18,6 @@ import onsite.app.RecordedCandidate.MovedClock;
 import onsite.app.Server;
 import onsite.app.TestContent;
 import onsite.app.TestContext;
-import onsite.app.platform.rounds.MockEventCodec;
 import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.RoundPlan;
 import onsite.app.platform.store.SessionId;
@@ -94,7 +93,7 @@ class AssessmentTest {
         var plan = new RoundPlan(
                 Optional.empty(), 1, RoundType.CODING, "Online assessment", 90, items, OptionalDouble.empty());
         SessionId id = SessionId.next(RANDOM);
-        MockEventCodec.append(new MockEventLog(server.store().journal()), id, plan.withCurrentRules(), CLOCK.instant());
+        new MockEventLog(server.store().journal()).append(id, plan, CLOCK.instant());
         return "/interview/session/" + id;
     }
 

@@ -16,7 +16,6 @@ import onsite.app.ApiClient;
 import onsite.app.Server;
 import onsite.app.TestContext;
 import onsite.app.platform.modelclient.ChatServer;
-import onsite.app.platform.rounds.MockEventCodec;
 import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.RoundPlan;
 import onsite.app.platform.store.SessionId;
@@ -277,7 +276,7 @@ class WhatIHeardTest {
     void theClockWaitsOnAReadyScreenThatOffersTheModels() throws Exception {
         var api = new ApiClient(server.address());
         int rounds = new MockEventLog(server.store().journal())
-                .startingWith(MockEventLog.Kind.ROUND)
+                .startingWith(RoundPlan.class)
                 .size();
         Element menu = new RoundClient(api, "/mocks")
                 .select("form:has(button[value=coding])")
@@ -287,7 +286,7 @@ class WhatIHeardTest {
         assertThat(menu.hasAttr("method")).isFalse();
         assertThat(ready.select("#model-offer form").attr("action")).isEqualTo("/setup/models/offer");
         assertThat(ready.select("form[action=/mocks/single] button").val()).isEqualTo("coding");
-        assertThat(new MockEventLog(server.store().journal()).startingWith(MockEventLog.Kind.ROUND))
+        assertThat(new MockEventLog(server.store().journal()).startingWith(RoundPlan.class))
                 .hasSize(rounds);
     }
 
@@ -297,7 +296,7 @@ class WhatIHeardTest {
         var plan = new RoundPlan(
                 Optional.empty(), 1, RoundType.CODING, "Coding", 40, List.of(item, item), OptionalDouble.empty());
         SessionId id = SessionId.next(new Random(1));
-        MockEventCodec.append(new MockEventLog(server.store().journal()), id, plan.withCurrentRules(), Instant.now());
+        new MockEventLog(server.store().journal()).append(id, plan, Instant.now());
         var round = new RoundClient(new ApiClient(server.address()), "/interview/session/" + id);
         round.say(PLAN);
         round.api().form(round.address() + "/item", Map.of("item", "1"));

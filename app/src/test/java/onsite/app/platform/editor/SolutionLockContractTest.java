@@ -2,16 +2,16 @@ package onsite.app.platform.editor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import onsite.app.ContractType;
 import onsite.app.ExerciseContract;
 import onsite.app.platform.attempts.PracticeEntry;
 import onsite.app.platform.attempts.PracticeEntryLog;
-import onsite.app.platform.rounds.MockEventLog.Kind;
+import onsite.app.platform.rounds.MockEvent;
 import onsite.app.platform.store.SessionId;
 import onsite.app.platform.store.SubmissionId;
 import onsite.coach.memory.Rating;
@@ -184,8 +184,8 @@ final class SolutionLockContractTest extends ExerciseContract {
     private void solveIn(SessionId round, ExerciseId exercise) throws Exception {
         SubmissionId accepted = solve(exercise);
         if (exercise.is(ExerciseId.PROBLEM)) {
-            var body = JsonNodeFactory.instance.objectNode().put("item", 0).put("submission", accepted.text());
-            rounds().append(round, Kind.SUBMITTED, body, clock.instant());
+
+            rounds().append(round, new MockEvent.Submitted(0, Optional.of(accepted)), clock.instant());
         } else if (exercise.is("squash")) {
             String cause =
                     "The filter compared the month with the whole date, so I compare the prefix, and a test lists one month.";

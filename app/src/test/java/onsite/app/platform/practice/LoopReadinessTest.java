@@ -2,8 +2,6 @@ package onsite.app.platform.practice;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -15,8 +13,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.OptionalInt;
 import java.util.Random;
 import onsite.app.FeatureRegistry;
+import onsite.app.OldRows;
 import onsite.app.TestContent;
 import onsite.app.interview.mock.MockSessionService;
 import onsite.app.interview.reading.ScriptedReader;
@@ -26,6 +26,7 @@ import onsite.app.platform.context.Feature;
 import onsite.app.platform.registry.ExerciseStage;
 import onsite.app.platform.rounds.FirstSight;
 import onsite.app.platform.rounds.MedianStageDurations;
+import onsite.app.platform.rounds.MockEvent;
 import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.MockRoundHistory;
 import onsite.app.platform.rounds.MockRoundLinker;
@@ -121,13 +122,12 @@ class LoopReadinessTest {
                 .orElseThrow();
     }
 
-    private void happened(SessionId id, MockEventLog.Kind kind, String body, Duration after) throws Exception {
-        JsonNode json = new ObjectMapper().readTree(body.replace('\'', '"'));
-        new MockEventLog(store.journal()).append(id, kind, json, NOON.plus(after));
+    private void happened(SessionId id, MockEvent event, Duration after) {
+        new MockEventLog(store.journal()).append(id, event, NOON.plus(after));
     }
 
     /// A round with one question, of which the interviewer thinks alike in everything.
-    private void mock(RoundType type, String question, String grade) throws Exception {
+    private void mock(RoundType type, String question, Grade grade) {
         var plan = new RoundPlan(
                 Optional.empty(),
                 1,
@@ -137,12 +137,11 @@ class LoopReadinessTest {
                 List.of(new RoundPlan.Item(type, ExerciseId.question(new Slug(question)), 45)),
                 OptionalDouble.empty());
         SessionId id = sessions.begin(plan);
-        happened(id, MockEventLog.Kind.STAGE, "{'item':0,'stage':1}", Duration.ofMinutes(6));
-        happened(id, MockEventLog.Kind.ENDED, "{}", Duration.ofMinutes(40));
+        happened(id, new MockEvent.Stage(0, 1), Duration.ofMinutes(6));
+        happened(id, new MockEvent.Ended(OptionalInt.empty()), Duration.ofMinutes(40));
         happened(
                 id,
-                MockEventLog.Kind.GRADED,
-                "{'by':'interviewer','grades':{'a':'%s','b':'%s'}}".formatted(grade, grade),
+                new MockEvent.Graded(Map.of("a", grade, "b", grade), MockEvent.Graded.INTERVIEWER, Optional.empty()),
                 Duration.ofMinutes(41));
     }
 
@@ -169,16 +168,16 @@ class LoopReadinessTest {
     }
 
     @Test
-    void aMockRoundCountsForItsOwnKind() throws Exception {
-        mock(RoundType.DESIGN, "url-shortener", "strong-yes");
+    void aMockRoundCountsForItsOwnKind() {
+        mock(RoundType.DESIGN, "url-shortener", Grade.STRONG_YES);
 
         assertThat(of(RoundType.DESIGN).tally()).isEqualTo("Passed 1 of 1");
         assertThat(of(RoundType.CODING).results()).isEmpty();
     }
 
     @Test
-    void aPassInARelatedKindOfRoundDoesNotCount() throws Exception {
-        mock(RoundType.PROJECT, "led-a-project", "strong-yes");
+    void aPassInARelatedKindOfRoundDoesNotCount() {
+        mock(RoundType.PROJECT, "led-a-project", Grade.STRONG_YES);
 
         assertThat(of(RoundType.BEHAVIORAL).results()).isEmpty();
         assertThat(readiness.forecast(
@@ -187,11 +186,11 @@ class LoopReadinessTest {
     }
 
     @Test
-    void anAssessmentIsNoCodingRound() throws Exception {
+    void anAssessmentIsNoCodingRound() {
         var problem = new RoundPlan.Item(RoundType.CODING, ExerciseId.of("problem:3sum"), 45, false, true);
         var plan = new RoundPlan(
                 Optional.empty(), 1, RoundType.CODING, "Assessment", 45, List.of(problem), OptionalDouble.empty());
-        happened(sessions.begin(plan), MockEventLog.Kind.ENDED, "{}", Duration.ofMinutes(40));
+        happened(sessions.begin(plan), new MockEvent.Ended(OptionalInt.empty()), Duration.ofMinutes(40));
 
         assertThat(readiness.forecast(Round.typical(LoopPhase.ASSESSMENT), history.dayOf(NOON)))
                 .containsExactly("Online assessment: too early to tell, passed 0 of 1 mock round");
@@ -199,8 +198,8 @@ class LoopReadinessTest {
     }
 
     @Test
-    void aForecastKnowsOnlyTheRoundsUpToItsDay() throws Exception {
-        mock(RoundType.DESIGN, "url-shortener", "strong-yes");
+    void aForecastKnowsOnlyTheRoundsUpToItsDay() {
+        mock(RoundType.DESIGN, "url-shortener", Grade.STRONG_YES);
         List<Round> onsite = Round.typical(LoopPhase.ONSITE);
         LocalDate day = history.dayOf(NOON);
         var later = new InterviewLoopReadiness(
@@ -217,21 +216,24 @@ class LoopReadinessTest {
     }
 
     @Test
-    void anOlderRoundWithoutAVoteIsNoEvidence() throws Exception {
+    void anOlderRoundWithoutAVoteIsNoEvidence() {
         SessionId id = SessionId.next(new Random(9));
-        happened(
-                id,
-                MockEventLog.Kind.ROUND,
-                "{'number':1,'type':'design','name':'Design','minutes':45,'items':[]}",
-                Duration.ZERO);
-        happened(id, MockEventLog.Kind.ENDED, "{}", Duration.ofMinutes(1));
-        happened(id, MockEventLog.Kind.GRADED, "{'by':'interviewer','grades':{'a':'no'}}", Duration.ofMinutes(2));
+        new OldRows(store.journal())
+                .addEvent(
+                        id.text(),
+                        "round",
+                        "{'number':1,'type':'design','name':'Design','minutes':45,'items':[]}",
+                        NOON)
+                .addEvent(id.text(), "ended", "{}", NOON.plusSeconds(60))
+                .addEvent(id.text(), "graded", "{'by':'interviewer','grades':{'a':'no'}}", NOON.plusSeconds(120))
+                .convert();
 
+        assertThat(new MockEventLog(store.journal()).of(id)).hasSize(3);
         assertThat(of(RoundType.DESIGN).results()).isEmpty();
     }
 
     /// A round with one question. Only the candidate graded it, with a strong yes.
-    private void selfRated(String notes, Duration end) throws Exception {
+    private void selfRated(String notes, Duration end) {
         var question = ExerciseId.question(new Slug("url-shortener"));
         SessionId id = sessions.begin(new RoundPlan(
                 Optional.empty(),
@@ -241,14 +243,15 @@ class LoopReadinessTest {
                 45,
                 List.of(new RoundPlan.Item(RoundType.DESIGN, question, 45)),
                 OptionalDouble.empty()));
-        happened(id, MockEventLog.Kind.NOTES, "{'item':0,'text':'%s'}".formatted(notes), Duration.ZERO);
-        happened(id, MockEventLog.Kind.ENDED, "{}", end);
-        happened(id, MockEventLog.Kind.PREDICTED, "{'grades':{'a':'strong-yes'}}", end);
-        happened(id, MockEventLog.Kind.GRADED, "{'by':'self','grades':{'a':'strong-yes'}}", end);
+        happened(id, new MockEvent.Notes(0, notes), Duration.ZERO);
+        happened(id, new MockEvent.Ended(OptionalInt.empty()), end);
+        Map<String, Grade> grades = Map.of("a", Grade.STRONG_YES);
+        happened(id, new MockEvent.Predicted(OptionalInt.empty(), Optional.empty(), grades), end);
+        happened(id, new MockEvent.Graded(grades, "self", Optional.empty()), end);
     }
 
     @Test
-    void ownGradesAreNoPass() throws Exception {
+    void ownGradesAreNoPass() {
 
         selfRated("Everything I said.", Duration.ofSeconds(4));
         selfRated("", Duration.ofMinutes(45));
@@ -259,14 +262,14 @@ class LoopReadinessTest {
     }
 
     @Test
-    void aDesignInterviewCountsOnceItsWordsAreRead() throws Exception {
+    void aDesignInterviewCountsOnceItsWordsAreRead() {
         MockRoundLinker rooms = sessions.ownRooms();
         var design = new RoundPlan.Item(RoundType.DESIGN, ExerciseId.of("design:news-feed"), 45);
         String round = rooms.enter("", design, "/design/news-feed/1").text();
         assertThat(of(RoundType.DESIGN).passed()).isZero();
 
         var result = new RoundExerciseState.Result(16, Optional.of(Grade.YES), "It held.");
-        happened(new SessionId(round), MockEventLog.Kind.STAGE, "{'item':0,'stage':1}", Duration.ofMinutes(30));
+        happened(new SessionId(round), new MockEvent.Stage(0, 1), Duration.ofMinutes(30));
         rooms.leave(round, "/design/news-feed/1", result);
 
         assertThat(of(RoundType.DESIGN).passed()).isZero();
@@ -309,7 +312,7 @@ class LoopReadinessTest {
     }
 
     @Test
-    void ownGradesInAMockRoundNeitherAddToPracticeNorHideIt() throws Exception {
+    void ownGradesInAMockRoundNeitherAddToPracticeNorHideIt() {
         ExerciseId question = ExerciseId.question(new Slug("url-shortener"));
         Instant yesterday = NOON.minus(Duration.ofDays(1));
         new PracticeEntryLog(store.journal())
@@ -323,8 +326,8 @@ class LoopReadinessTest {
     }
 
     @Test
-    void theQuestionOfAMockRoundWasPracticed() throws Exception {
-        mock(RoundType.DESIGN, "url-shortener", "yes");
+    void theQuestionOfAMockRoundWasPracticed() {
+        mock(RoundType.DESIGN, "url-shortener", Grade.YES);
 
         assertThat(history.now().of(ExerciseId.question(new Slug("url-shortener"))))
                 .map(ExerciseReviewState::rating)
@@ -333,8 +336,8 @@ class LoopReadinessTest {
     }
 
     @Test
-    void timeIsShownByStage() throws Exception {
-        mock(RoundType.DESIGN, "url-shortener", "yes");
+    void timeIsShownByStage() {
+        mock(RoundType.DESIGN, "url-shortener", Grade.YES);
 
         List<MedianStageDurations.OfRound> times = MedianStageDurations.of(
                 new MockRoundHistory(new MockEventLog(store.journal())).all(),

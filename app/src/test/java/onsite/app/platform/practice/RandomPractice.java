@@ -1,14 +1,15 @@
 package onsite.app.platform.practice;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.OptionalInt;
 import java.util.Random;
 import java.util.TreeSet;
 import onsite.app.FeatureRegistry;
@@ -20,6 +21,7 @@ import onsite.app.platform.attempts.PracticeEntry;
 import onsite.app.platform.attempts.PracticeEntryLog;
 import onsite.app.platform.context.Feature;
 import onsite.app.platform.registry.CustomExercise;
+import onsite.app.platform.rounds.MockEvent;
 import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.MockRoundHistory;
 import onsite.app.platform.rounds.RoundPlan;
@@ -43,6 +45,7 @@ import onsite.exercise.Language;
 import onsite.exercise.Slug;
 import onsite.exercise.Submission;
 import onsite.exercise.TestScope;
+import onsite.exercise.interview.Grade;
 import onsite.exercise.interview.Level;
 import onsite.exercise.interview.RoundType;
 
@@ -135,10 +138,9 @@ final class RandomPractice {
 
     /// Asks a question in a new round, or grades an earlier one.
     private void mock(Slug question) {
-        var body = JsonNodeFactory.instance.objectNode();
         if (!rounds.isEmpty() && random.nextBoolean()) {
-            body.put("by", "self").putObject("grades").put("a", "yes");
-            new MockEventLog(store.journal()).append(any(rounds), MockEventLog.Kind.GRADED, body, now);
+            var graded = new MockEvent.Graded(Map.of("a", Grade.YES), "self", Optional.empty());
+            new MockEventLog(store.journal()).append(any(rounds), graded, now);
             return;
         }
         SessionId id = SessionId.next(random);
@@ -151,8 +153,8 @@ final class RandomPractice {
                 45,
                 List.of(new RoundPlan.Item(RoundType.DESIGN, ExerciseId.question(question), 45)),
                 OptionalDouble.empty());
-        new MockEventLog(store.journal()).append(id, MockEventLog.Kind.ROUND, plan.json(), now);
-        new MockEventLog(store.journal()).append(id, MockEventLog.Kind.ENDED, body, now.plusSeconds(1_800));
+        new MockEventLog(store.journal()).append(id, plan, now);
+        new MockEventLog(store.journal()).append(id, new MockEvent.Ended(OptionalInt.empty()), now.plusSeconds(1_800));
     }
 
     private void note() {

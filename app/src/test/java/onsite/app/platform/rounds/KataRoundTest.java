@@ -2,7 +2,6 @@ package onsite.app.platform.rounds;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -11,6 +10,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -18,7 +18,6 @@ import onsite.app.FeatureRegistry;
 import onsite.app.TestContent;
 import onsite.app.exercises.coding.Judgements;
 import onsite.app.platform.context.Feature;
-import onsite.app.platform.rounds.MockEventLog.Kind;
 import onsite.app.platform.store.PersonId;
 import onsite.app.platform.store.SessionId;
 import onsite.app.platform.store.Store;
@@ -64,14 +63,11 @@ class KataRoundTest {
             var random = new Random(1);
             MockEventLog log = new MockEventLog(store.journal());
             SessionId round = SessionId.next(random);
-            var body = JsonNodeFactory.instance.objectNode();
-            log.append(
-                    round,
-                    Kind.ROUND,
-                    RoundPlan.single(RoundType.CODING, KATA, 40).json(),
-                    NOON);
-            log.append(round, Kind.PAUSED, body, after(5));
-            log.append(round, Kind.RESUMED, body, after(5 + pause));
+
+            log.append(round, RoundPlan.single(RoundType.CODING, KATA, 40), NOON);
+
+            log.append(round, new MockEvent.Paused(OptionalInt.empty()), after(5));
+            log.append(round, new MockEvent.Resumed(OptionalInt.empty()), after(5 + pause));
             var code = new Submission(
                     KATA, Language.JAVA, new TreeMap<>(Map.of("Queue.java", "class Queue {}")), Optional.empty());
             for (Instant at : List.of(after(accepted), after(170))) {
@@ -79,7 +75,7 @@ class KataRoundTest {
                 store.submissions().accept(PersonId.LOCAL, id, code, new TestScope.All(), at);
                 store.submissions().judged(id, judge.apply(code), at);
             }
-            log.append(round, Kind.ENDED, body, after(180));
+            log.append(round, new MockEvent.Ended(OptionalInt.empty()), after(180));
 
             var scores = new RoundResults(
                     store.journal(),

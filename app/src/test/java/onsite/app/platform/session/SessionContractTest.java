@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.Executors;
@@ -29,10 +28,11 @@ import onsite.app.TestContext;
 import onsite.app.platform.attempts.PracticeEntry;
 import onsite.app.platform.attempts.PracticeEntryLog;
 import onsite.app.platform.command.CommandContext;
+import onsite.app.platform.rounds.MockEvent;
 import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.MockEventLog.Event;
-import onsite.app.platform.rounds.MockEventLog.Kind;
 import onsite.app.platform.store.SessionId;
+import onsite.app.platform.text.RecordJson;
 import onsite.app.platform.web.Html;
 import onsite.coach.memory.Rating;
 import org.jdbi.v3.core.Handle;
@@ -366,15 +366,22 @@ final class SessionContractTest {
 
     /// @param before the newest practice entry before the end
     private static void assertEndedOnce(SessionScript type, String room, long before, int votes) {
-        List<Map<String, String>> steps = type.events(candidate, room);
+        List<?> steps = type.events(candidate, room);
         assertThat(steps)
-                .filteredOn(step -> step.containsValue(type.endEvent()))
+                .filteredOn(step -> step.getClass().getSimpleName().equals(type.endEvent()))
                 .hasSize(1);
-        String round = Objects.requireNonNull(steps.getFirst().get("round"));
+        String round =
+                RecordJson.tree((Record) steps.getFirst()).required("round").asText();
         List<Event> events =
                 new MockEventLog(candidate.journal()).of(SessionId.of(round).orElseThrow());
-        assertThat(events).extracting(Event::kind).containsOnlyOnce(Kind.SCORED, Kind.ENDED);
-        assertThat(events).filteredOn(event -> event.body().has("vote")).hasSize(votes);
+        assertThat(events)
+                .<Class<?>>extracting(event -> event.body().getClass())
+                .containsOnlyOnce(MockEvent.Scored.class, MockEvent.Ended.class);
+        assertThat(events)
+                .filteredOn(event -> event.as(MockEvent.Scored.class)
+                        .flatMap(MockEvent.Scored::vote)
+                        .isPresent())
+                .hasSize(votes);
         List<PracticeEntry> practiced = new ArrayList<>();
         new PracticeEntryLog(candidate.journal())
                 .after(before, added -> added.done().ifPresent(practiced::add));

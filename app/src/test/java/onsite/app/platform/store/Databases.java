@@ -2,7 +2,8 @@ package onsite.app.platform.store;
 
 import java.nio.file.Path;
 import java.util.List;
-import onsite.app.platform.store.database.MigrationRunner;
+import onsite.migrations.Exercises;
+import onsite.migrations.Migrations;
 import onsite.testing.TestPostgreSql;
 import org.flywaydb.core.Flyway;
 import org.postgresql.ds.PGSimpleDataSource;
@@ -43,7 +44,7 @@ public enum Databases {
         var source = new PGSimpleDataSource();
         source.setUrl(url);
         Flyway.configure()
-                .configuration(MigrationRunner.postgreSql(source).getConfiguration())
+                .configuration(new Migrations(Exercises.NONE).postgreSql(source).getConfiguration())
                 .target(String.valueOf(format))
                 .load()
                 .migrate();

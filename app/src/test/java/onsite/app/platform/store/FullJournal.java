@@ -7,11 +7,13 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import onsite.app.career.applications.ApplicationEntries;
 import onsite.app.career.negotiation.NegotiationEntries;
+import onsite.app.career.negotiation.NegotiationEvent;
 import onsite.app.career.offers.OfferEntries;
 import onsite.app.exercises.coding.Judgements;
 import onsite.app.platform.attempts.HintLog;
@@ -19,6 +21,7 @@ import onsite.app.platform.attempts.HintLog.Help;
 import onsite.app.platform.attempts.PracticeEntry;
 import onsite.app.platform.attempts.PracticeEntryLog;
 import onsite.app.platform.registry.CustomExercise;
+import onsite.app.platform.rounds.MockEvent;
 import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.RoundPlan;
 import onsite.app.platform.schedule.ApplicationStore;
@@ -34,6 +37,7 @@ import onsite.career.application.EmailType;
 import onsite.career.story.Story;
 import onsite.career.story.StorySection;
 import onsite.coach.memory.Rating;
+import onsite.coach.session.TimedEvent;
 import onsite.exercise.ComplexityClass;
 import onsite.exercise.Difficulty;
 import onsite.exercise.ExerciseId;
@@ -105,17 +109,16 @@ public final class FullJournal {
                         NOON));
         new PracticeEntryLog(journal).correct(id, Rating.EASY, NOON.plusSeconds(3));
         SessionId session = SessionId.next(random);
-        var round = RoundPlan.single(TWO_SUM, 45).json().put("note", "ü");
-        new MockEventLog(journal).append(session, MockEventLog.Kind.ROUND, round, NOON);
-        new MockEventLog(journal).append(session, MockEventLog.Kind.ENDED, round, NOON);
+
+        new MockEventLog(journal).append(session, RoundPlan.single(TWO_SUM, 45), NOON);
+        new MockEventLog(journal).append(session, new MockEvent.Ended(OptionalInt.empty()), NOON);
         Application application = Application.to("A & Co", "SRE");
         new ApplicationStore(journal).add(id, application, Optional.of(EmailType.THANKS), NOON);
         new ApplicationStore(journal).add(id, application.at(ApplicationStage.SCREEN), Optional.empty(), NOON);
         new ApplicationStore(journal).date(id, NOON, LocalDate.of(2026, 2, 3), NOON);
         journal.entries(ApplicationEntries.SIGNATURE).put(new Text("Ada"), NOON);
-        new SessionEventLog(journal, NegotiationEntries.KIND)
-                .begin(new SessionEventLog.StoredSession(
-                        id, List.of(new SessionEventLog.StoredEvent(Map.of("seed", "7"), NOON))));
+        new SessionEventLog<>(journal, NegotiationEntries.KIND)
+                .append(id, new TimedEvent<>(new NegotiationEvent.Begin("7", Map.of()), NOON));
         journal.entries(OfferEntries.OFFER).put(id.text(), new Fields(Map.of("company", "A & Co")), NOON);
         journal.entries(OfferEntries.WISHES).put(new Fields(Map.of("limit", "100K")), NOON);
         journal.entries(StoryEntries.KIND).put("a", story("Deadlock"), NOON);

@@ -24,14 +24,14 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 import onsite.app.career.negotiation.NegotiationEntries;
+import onsite.app.career.negotiation.NegotiationEvent;
 import onsite.app.exercises.coding.Judgements;
 import onsite.app.platform.practice.JudgedSubmissionQueries;
 import onsite.app.platform.rounds.ImportedRoundValidator;
+import onsite.app.platform.rounds.MockEvent;
 import onsite.app.platform.rounds.MockEventLog;
-import onsite.app.platform.rounds.RoundPlan;
 import onsite.app.platform.schedule.StoredInterviewTarget;
 import onsite.app.platform.session.SessionEventLog;
-import onsite.app.platform.store.JournalEntryKind.Fields;
 import onsite.app.platform.store.export.ExportArchive;
 import onsite.app.platform.stories.StoryEntries;
 import onsite.career.story.Story;
@@ -170,9 +170,11 @@ public class JournalTest {
     void aTalkWithADamagedIdIsSkipped(Databases database) {
         try (Store store = database.open(folder, "store")) {
             SubmissionId id = fill(store, store.journal(), new Random(1));
-            store.journal().entries(NegotiationEntries.KIND).append("?", new Fields(Map.of()), NOON);
+            store.journal()
+                    .entries(NegotiationEntries.KIND)
+                    .append("?", new NegotiationEvent.Begin("7", Map.of()), NOON);
 
-            assertThat(new SessionEventLog(store.journal(), NegotiationEntries.KIND).latest(9))
+            assertThat(new SessionEventLog<>(store.journal(), NegotiationEntries.KIND).latest(9))
                     .extracting(SessionEventLog.StoredSession::id)
                     .containsExactly(id);
         }
@@ -183,11 +185,10 @@ public class JournalTest {
         try (Store store = database.open(folder, "store");
                 var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             SessionId session = SessionId.next(new Random(1));
-            var body = RoundPlan.single(TWO_SUM, 45).json();
+            var notes = new MockEvent.Notes(0, "ü");
             List<Callable<Integer>> writers = IntStream.range(0, 100)
-                    .<Callable<Integer>>mapToObj(_ -> () -> new MockEventLog(store.journal())
-                            .append(session, MockEventLog.Kind.NOTES, body, NOON)
-                            .seq())
+                    .<Callable<Integer>>mapToObj(
+                            _ -> () -> new MockEventLog(store.journal()).append(session, notes, NOON))
                     .toList();
             Set<Integer> places = new TreeSet<>();
             for (var written : threads.invokeAll(writers)) {

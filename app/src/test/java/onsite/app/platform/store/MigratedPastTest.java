@@ -14,7 +14,8 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import onsite.app.ApiClient;
 import onsite.app.TestGroup;
-import onsite.app.platform.store.database.MigrationRunner;
+import onsite.app.platform.store.database.SchemaVersion;
+import onsite.migrations.Migrations;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 class MigratedPastTest {
     private static final String MIGRATE =
-            "update flyway_schema_history set version = '9999'" + " where version = '" + MigrationRunner.NEWEST + "'";
+            "update flyway_schema_history set version = '9999'" + " where version = '" + Migrations.NEWEST + "'";
 
     /// The lock that all writers share, in every version.
     private static final long GROUP_KEY = 0x6f6e73697465L;
@@ -77,12 +78,12 @@ class MigratedPastTest {
             execute(older, "select pg_advisory_xact_lock_shared(" + GROUP_KEY + ")");
             var opening = CompletableFuture.runAsync(() -> Store.open(url).close());
             awaitWaiter(older, opening);
-            assertThat(MigrationRunner.version(older)).contains("231");
+            assertThat(SchemaVersion.version(older)).contains("231");
 
             older.commit();
 
             opening.join();
-            assertThat(MigrationRunner.version(older)).contains(MigrationRunner.NEWEST);
+            assertThat(SchemaVersion.version(older)).contains(Migrations.NEWEST);
         }
     }
 

@@ -7,8 +7,9 @@ import java.sql.SQLException;
 import java.time.ZoneOffset;
 import java.util.List;
 import onsite.app.platform.schedule.ApplicationStore;
-import onsite.app.platform.store.database.MigrationRunner;
 import onsite.career.application.TrackedApplication;
+import onsite.migrations.Exercises;
+import onsite.migrations.Migrations;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,7 +30,7 @@ class OldApplicationsTest {
     void createTheTablesOfThatTime() {
         old = new SQLiteDataSource();
         old.setUrl("jdbc:sqlite:" + temp.resolve("onsite.db"));
-        MigrationRunner.run(old, 130);
+        new Migrations(Exercises.NONE).create(old, 130);
     }
 
     /// @param steps such as `screen passed`, one a day

@@ -14,14 +14,13 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import onsite.app.platform.store.database.MigrationRunner;
-import onsite.interviewer.Topic;
+import onsite.migrations.Migrations;
 import org.junit.jupiter.api.Test;
 
 /// An older Onsite refuses a database only if its version is higher. So the version has to go up
 /// whenever a record gains a kind, a field or a constant.
 class RecordShapesTest {
-    private static final Path RECORDED = Path.of("src/test/recorded/records-" + MigrationRunner.NEWEST + ".txt");
+    private static final Path RECORDED = Path.of("src/test/recorded/records-" + Migrations.NEWEST + ".txt");
 
     @Test
     void recordsChangeOnlyWithTheVersion() throws IOException {
@@ -32,7 +31,7 @@ class RecordShapesTest {
         assertThat(Files.exists(RECORDED) ? Files.readAllLines(RECORDED) : List.<String>of())
                 .as(
                         "If version %s has shipped, add a migration. Then replace %s with the file of that name in target",
-                        MigrationRunner.NEWEST, RECORDED)
+                        Migrations.NEWEST, RECORDED)
                 .containsExactlyElementsOf(shapes);
     }
 
@@ -44,8 +43,8 @@ class RecordShapesTest {
             for (RecordComponent field : plain.getRecordComponents()) {
                 describe(path + "." + field.getName(), field.getGenericType(), shapes);
             }
-        } else if (type == Topic.class) {
-            Stream.of(Topic.class.getPermittedSubclasses())
+        } else if (type instanceof Class<?> plain && plain.isInterface() && plain.isSealed()) {
+            Stream.of(plain.getPermittedSubclasses())
                     .forEach(each -> describe(path + "." + each.getSimpleName(), each, shapes));
         } else if (type instanceof Class<?> plain && plain.isEnum()) {
             shapes.add(Stream.of(plain.getEnumConstants())

@@ -21,7 +21,6 @@ import onsite.app.exercises.coding.Judgements;
 import onsite.app.group.people.MemberStore;
 import onsite.app.platform.rounds.KeptRound;
 import onsite.app.platform.rounds.MockEvent;
-import onsite.app.platform.rounds.MockEventCodec;
 import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.RoundPlan;
 import onsite.app.platform.rounds.RoundResults;
@@ -203,7 +202,7 @@ class ResultStoreTest {
     }
 
     private static void add(Store store, MockEvent event, Instant at) {
-        MockEventCodec.append(new MockEventLog(store.journal()), ROUND, event, at);
+        new MockEventLog(store.journal()).append(ROUND, event, at);
     }
 
     private static void submit(Store store, Instant at) {

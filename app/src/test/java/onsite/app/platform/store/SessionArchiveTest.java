@@ -15,6 +15,7 @@ import java.util.Random;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import onsite.app.platform.rounds.ImportedRoundValidator;
+import onsite.app.platform.rounds.MockEvent;
 import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.RoundPlan;
 import onsite.app.platform.store.export.ExportArchive;
@@ -41,9 +42,9 @@ class SessionArchiveTest {
     void open() {
         full = Store.open(directory.resolve("full.db"));
         empty = Store.open(directory.resolve("empty.db"));
-        var body = RoundPlan.single(new Slug("two-sum"), 45).json().put("note", "ü");
-        new MockEventLog(full.journal()).append(session, MockEventLog.Kind.ROUND, body, NOON);
-        new MockEventLog(full.journal()).append(session, MockEventLog.Kind.ENDED, body, NOON);
+
+        new MockEventLog(full.journal()).append(session, RoundPlan.single(new Slug("two-sum"), 45), NOON);
+        new MockEventLog(full.journal()).append(session, new MockEvent.Notes(0, "ü"), NOON);
         full.journal()
                 .drafts()
                 .save(
@@ -86,7 +87,7 @@ class SessionArchiveTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-                    "kind":"ended"    | "kind":"cancelled"   | entries[1] of kind 'session': 'kind' must be one of round, loop,
+                    "kind":"Notes"    | "kind":"Cancelled"   | entries[1] of kind 'session': there is no type "Cancelled"
                     "language" : "go" | "language" : "logo"  | drafts[0]: 'language' must be one of java, python, go, cpp, javascript, typescript, sql, not "logo"
                     "place" : "       | "place" : "../       | drafts[0]: '..' is not
                     /0"               | /0/1"                | drafts[0]: For input string: "0/1"

@@ -24,11 +24,11 @@ import onsite.app.TestGroup;
 import onsite.app.career.applications.ApplicationEntries;
 import onsite.app.platform.registry.ExerciseNote;
 import onsite.app.platform.store.database.BackupService;
-import onsite.app.platform.store.database.MigrationRunner;
 import onsite.app.platform.store.database.SqliteBackend;
 import onsite.app.platform.store.erasure.Erasable;
 import onsite.app.platform.web.Role;
 import onsite.app.platform.web.TrashLink;
+import onsite.migrations.Migrations;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -156,7 +156,7 @@ class SignaledWriterTest {
         return """
                 {"format": "onsite-export", "version": %s, "entries": [%s],
                  "submissions": [], "judgements": [], "drafts": []}
-                """.formatted(MigrationRunner.NEWEST, entries);
+                """.formatted(Migrations.NEWEST, entries);
     }
 
     @Test

@@ -22,12 +22,13 @@ import onsite.app.platform.attempts.HintLog.Help;
 import onsite.app.platform.problemlists.SubmissionProgress;
 import onsite.app.platform.registry.ProblemQuery.State;
 import onsite.app.platform.store.JournalEntryKind.Text;
-import onsite.app.platform.store.database.MigrationRunner;
 import onsite.exercise.ComplexityClass;
 import onsite.exercise.Language;
 import onsite.exercise.Slug;
 import onsite.exercise.Submission;
 import onsite.exercise.TestScope;
+import onsite.migrations.Exercises;
+import onsite.migrations.Migrations;
 import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -59,13 +60,18 @@ class StoreTest {
         var source = new org.sqlite.SQLiteDataSource();
         source.setUrl("jdbc:sqlite:" + directory.resolve("onsite.db"));
 
-        assertThat(MigrationRunner.sqlite(source, "latest")
+        assertThat(new Migrations(Exercises.NONE)
+                        .sqlite(source, "latest")
                         .info()
                         .current()
                         .getVersion()
                         .getVersion())
-                .isEqualTo(MigrationRunner.NEWEST);
-        assertThat(MigrationRunner.sqlite(source, "latest").info().pending()).isEmpty();
+                .isEqualTo(Migrations.NEWEST);
+        assertThat(new Migrations(Exercises.NONE)
+                        .sqlite(source, "latest")
+                        .info()
+                        .pending())
+                .isEmpty();
     }
 
     @Test

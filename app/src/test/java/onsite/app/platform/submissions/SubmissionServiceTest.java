@@ -3,7 +3,6 @@ package onsite.app.platform.submissions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -35,6 +34,7 @@ import onsite.app.SmallDisk;
 import onsite.app.exercises.coding.Judgements;
 import onsite.app.platform.refusal.RefusalException;
 import onsite.app.platform.rounds.ImportedRoundValidator;
+import onsite.app.platform.rounds.MockEvent;
 import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.store.PersonId;
 import onsite.app.platform.store.SessionId;
@@ -546,10 +546,8 @@ class SubmissionServiceTest {
         Instant at = Instant.parse("2026-11-24T12:00:00Z");
         var ids = List.of(SubmissionId.next(at, random), SubmissionId.next(at, random));
         ids.forEach(id -> store.submissions().accept(PersonId.LOCAL, id, SUBMISSION, new TestScope.All(), at));
-        var body = JsonNodeFactory.instance
-                .objectNode()
-                .put("submission", ids.getFirst().text());
-        new MockEventLog(store.journal()).append(SessionId.next(random), MockEventLog.Kind.SUBMITTED, body, at);
+        var submitted = new MockEvent.Submitted(0, Optional.of(ids.getFirst()));
+        new MockEventLog(store.journal()).append(SessionId.next(random), submitted, at);
 
         assertThat(ids).map(store.submissions()::isOfRound).containsExactly(true, false);
     }

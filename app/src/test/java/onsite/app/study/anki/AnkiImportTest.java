@@ -27,6 +27,7 @@ import java.util.stream.Collectors;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
+import onsite.app.OldRows;
 import onsite.app.Ran;
 import onsite.app.TestContent;
 import onsite.app.platform.cards.CardAllowance;
@@ -34,6 +35,7 @@ import onsite.app.platform.cards.CardPicture;
 import onsite.app.platform.cards.CardStore;
 import onsite.app.platform.cards.CustomCard;
 import onsite.app.platform.store.Store;
+import onsite.app.platform.text.RecordJson;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -390,7 +392,13 @@ class AnkiImportTest {
         var old = new CustomCard("Cost?", "Safe\n\n1. a\n1. \\\\(n^2\\\\)");
         String id = ImportedCard.idOf(old.question() + "\n\n" + old.answer());
         try (Store store = Store.open(home.resolve("onsite.db"))) {
-            store.journal().entries(CustomCard.KIND).put(id, old, Instant.EPOCH);
+            new OldRows(store.journal())
+                    .add(
+                            "own-card",
+                            id,
+                            RecordJson.write(Map.of("question", old.question(), "answer", old.answer())),
+                            Instant.EPOCH)
+                    .convert();
             store.journal().entries(CustomCard.KIND).put(id, new CustomCard("Cost?", "High"), Instant.EPOCH);
         }
         importing("#html:true\nCost?\t<h3>Safe</h3><ol><li>a<li>\\(n^2\\)</ol>");

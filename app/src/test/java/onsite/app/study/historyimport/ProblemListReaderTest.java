@@ -162,9 +162,7 @@ class ProblemListReaderTest {
         PersonalList list = READER.read(text).toList("Mine", text, Optional.empty());
         List<String> rows = new ArrayList<>(list.problems());
         for (int i = 0; i < list.missing().size(); i++) {
-            rows.add(
-                    list.details().orElseThrow().get(i).place(),
-                    list.missing().get(i).replaceFirst("^\\d+\\. ", ""));
+            rows.add(list.details().get(i).place(), list.missing().get(i).replaceFirst("^\\d+\\. ", ""));
         }
         return rows;
     }

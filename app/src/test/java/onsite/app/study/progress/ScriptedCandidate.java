@@ -18,7 +18,6 @@ import onsite.app.RecordedPractice;
 import onsite.app.Server;
 import onsite.app.TestContext;
 import onsite.app.platform.command.CommandContext;
-import onsite.app.platform.rounds.MockEventCodec;
 import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.RoundPlan;
 import onsite.app.platform.store.SessionId;
@@ -134,7 +133,7 @@ final class ScriptedCandidate implements AutoCloseable {
     /// @return the round's address
     String begin(RoundPlan plan) {
         SessionId id = SessionId.next(new SecureRandom());
-        MockEventCodec.append(new MockEventLog(server.store().journal()), id, plan.withCurrentRules(), clock.instant());
+        new MockEventLog(server.store().journal()).append(id, plan, clock.instant());
         return "/interview/session/" + id;
     }
 }

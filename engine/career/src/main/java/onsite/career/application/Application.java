@@ -12,7 +12,7 @@ import onsite.exercise.interview.LoopPhase;
 /// @param contact the name of a person, usually the recruiter
 /// @param topic what the candidate talked about in the last interview
 /// @param next the earliest date that the candidate entered, if any
-/// @param later their other dates, in order; empty if there are none, as in older entries
+/// @param later their other dates, in order; empty if there are none
 /// @param link URL of the job posting
 /// @param preparation empty until the candidate changes the rounds, attaches a list, or reports on an interview
 public record Application(

@@ -14,7 +14,7 @@ import onsite.career.offer.MoneyFormat;
 /// @param rival a real offer from another company, if the candidate has one
 /// @param current the candidate's current annual pay, if they entered it
 /// @param seed determines the recruiter's headroom and reaction to a bluff
-/// @param capsAsks whether suggested amounts stay within the [StatedReasons]; not in calls from before format 228
+
 public record NegotiationSetup(
         String company,
         Recruiter recruiter,
@@ -22,18 +22,7 @@ public record NegotiationSetup(
         OfferTerms opening,
         Optional<Rival> rival,
         Optional<Money> current,
-        long seed,
-        boolean capsAsks) {
-    public NegotiationSetup(
-            String company,
-            Recruiter recruiter,
-            Currency currency,
-            OfferTerms opening,
-            Optional<Rival> rival,
-            Optional<Money> current,
-            long seed) {
-        this(company, recruiter, currency, opening, rival, current, seed, true);
-    }
+        long seed) {
 
     /// @param average annual total, averaged over four years
     public record Rival(String company, Money average) {}

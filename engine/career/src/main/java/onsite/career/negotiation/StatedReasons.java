@@ -17,7 +17,7 @@ record StatedReasons(
         NegotiationSetup setup, RecruiterBudget budget, List<NegotiationTurn> steps, NegotiationState state) {
     /// True until the candidate has cited a figure.
     boolean support(OfferTerms request) {
-        if (!setup.capsAsks() || !RecruiterRules.hasReason(state)) {
+        if (!RecruiterRules.hasReason(state)) {
             return true;
         }
         // The market data is made up from the offer as it's counted, so an unknown renewal is in neither.

@@ -71,7 +71,7 @@ public final class InputParser {
         return MoneyParser.read(tidy(text), known, MoneyParser.Kind.YEARLY);
     }
 
-    /// An amount per year that is large enough to be somebody's pay.
+    /// An amount per year that is large enough to be somebody's pay. `900.00 a year` doesn't ask.
     public static ParseResult<ParsedAmount> salary(String text, Optional<Currency> known) {
         return MoneyParser.read(tidy(text), known, MoneyParser.Kind.SALARY);
     }

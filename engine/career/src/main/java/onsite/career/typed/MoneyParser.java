@@ -157,7 +157,8 @@ final class MoneyParser {
             return ParseResult.ask(
                     "Does " + text + " mean " + thousands.label() + "?", thousands, cents(number, amount.currency()));
         }
-        if (!isSmall || kind != Kind.SALARY) {
+        // With cents and a period, it's neither thousands nor an hourly wage.
+        if (!isSmall || kind != Kind.SALARY || text.matches(".*[.,][0-9]{2} a year")) {
             return ParseResult.of(amount);
         }
         String small = text + " is too small for a year's pay.";

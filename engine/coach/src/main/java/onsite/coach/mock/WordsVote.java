@@ -9,7 +9,7 @@ import onsite.exercise.interview.Level;
 /// @param vote present once they're read
 /// @param lowerLevel the level that the stories fit, if it's below the candidate's
 public record WordsVote(State state, Optional<Grade> vote, Optional<Level> lowerLevel) {
-    /// For a round without words, or from before Onsite had readers.
+    /// For a round without words, or without a reader.
     public static final WordsVote NONE = of(State.NONE);
 
     public enum State {
@@ -29,7 +29,7 @@ public record WordsVote(State state, Optional<Grade> vote, Optional<Level> lower
         return new WordsVote(State.READ, Optional.of(vote), fits == level ? Optional.empty() : Optional.of(fits));
     }
 
-    /// Such as `a mid-level role`. Results from before format 227 store that as junior.
+    /// Such as `a mid-level role`.
     public Optional<String> role() {
         return lowerLevel.map(level -> level.compareTo(Level.MID) <= 0 ? "a mid-level role" : "a senior role");
     }

@@ -49,7 +49,7 @@ public enum RoundType implements KebabCaseEnum {
     }
 
     public static Optional<RoundType> of(String id) {
-        // Older versions stored the British spelling.
-        return KebabCaseEnum.of(RoundType.class, id.equals("behavioural") ? "behavioral" : id);
+
+        return KebabCaseEnum.of(RoundType.class, id);
     }
 }

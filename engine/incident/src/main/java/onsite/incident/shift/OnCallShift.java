@@ -48,15 +48,8 @@ public final class OnCallShift {
                 .collect(Collectors.joining()));
     }
 
-    /// Empty for a shift of an older version.
     public Optional<Integer> seed() {
         return all(ShiftEvent.Begin.class).stream().findFirst().flatMap(ShiftEvent.Begin::seed);
-    }
-
-    /// Older versions offered no refunds, and didn't ask for more than a change as evidence. Their shifts keep those
-    /// rules, so that a debrief agrees with the rating in the plan.
-    boolean isFromOlderVersion() {
-        return seed().isEmpty();
     }
 
     /// As it was drawn for this shift.

@@ -113,7 +113,7 @@ public final class ShiftEvaluation {
     /// A change doesn't, because anybody can pin the latest ones, unless the drill has no other clue.
     private boolean proves(ShiftEvent.Pin pin) {
         return signals(pin).stream().anyMatch(IncidentSignal::decides)
-                && !(pin.isChange() && shift.drill().hasSymptom() && !shift.isFromOlderVersion());
+                && !(pin.isChange() && shift.drill().hasSymptom());
     }
 
     /// The first pin that points to the cause.
@@ -239,9 +239,7 @@ public final class ShiftEvaluation {
                         > done.lastIndexOf(new OperatorAction(ActionType.SWITCH_ON, flag)))
                 .map(flag -> "“" + flag + "”")
                 .toList();
-        return off.isEmpty() || shift.isFromOlderVersion()
-                ? ""
-                : " You left " + HumanFormat.list(off) + " switched off.";
+        return off.isEmpty() ? "" : " You left " + HumanFormat.list(off) + " switched off.";
     }
 
     /// Describes the customer impact with times, for the postmortem.

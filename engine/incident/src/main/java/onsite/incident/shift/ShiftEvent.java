@@ -16,7 +16,7 @@ public sealed interface ShiftEvent {
     /// @param exercise such as `drill:checkout-fails`
     /// @param talk present for a conversation
     /// @param round the id of a conversation's mock round, if it has one
-    /// @param seed of a shift, for [onsite.incident.drill.Drill#drawn]; older versions drew nothing
+    /// @param seed of a shift, for [onsite.incident.drill.Drill#drawn]
     record Begin(int second, String exercise, Optional<String> talk, Optional<String> round, Optional<Integer> seed)
             implements ShiftEvent {}
 
@@ -84,9 +84,15 @@ public sealed interface ShiftEvent {
     /// The incident turned out not to be resolved.
     record NotOver(int second, String text) implements ShiftEvent {}
 
-    /// @param why empty if the stored value is damaged
+    /// @param why may be empty
     /// @param text explains a shop's failure
-    record End(int second, Optional<Ending> why, Optional<String> text) implements ShiftEvent {
+    /// @param lapses what the candidate neglected, if that's settled; otherwise the events show it
+    record End(int second, Optional<Ending> why, Optional<String> text, Optional<List<String>> lapses)
+            implements ShiftEvent {
+        public End(int second, Optional<Ending> why, Optional<String> text) {
+            this(second, why, text, Optional.empty());
+        }
+
         public End(int second, Ending why) {
             this(second, Optional.of(why), Optional.empty());
         }
@@ -107,21 +113,21 @@ public sealed interface ShiftEvent {
     /// @param guess the expected vote after a conversation, or a capacity exercise's answers, separated by spaces
     record Guess(int second, String guess) implements ShiftEvent {}
 
-    /// The measurements of a load test. They're boxed because a stored `int` has at most six digits.
+    /// The measurements of a load test.
     record Run(
             int second,
-            Integer load,
-            Integer servers,
-            Integer pool,
-            Integer answered,
-            Integer failed,
-            Integer missed,
-            Integer median,
-            Integer p99,
-            Integer paying,
-            Integer connections,
-            Integer waiting,
-            Integer charged)
+            int load,
+            int servers,
+            int pool,
+            int answered,
+            int failed,
+            int missed,
+            int median,
+            int p99,
+            int paying,
+            int connections,
+            int waiting,
+            int charged)
             implements ShiftEvent {}
 
     /// Why a shift ended.

@@ -17,12 +17,11 @@ record ShiftLapses(OnCallShift shift) {
     private static final int INNOCENT_CHANGES_MIN = 2;
 
     List<String> all() {
-        if (shift.isFromOlderVersion()) {
-            return List.of();
-        }
-        return Stream.of(refunds(), silence(), suspects())
-                .flatMap(Optional::stream)
-                .toList();
+        return shift.last(ShiftEvent.End.class)
+                .flatMap(ShiftEvent.End::lapses)
+                .orElseGet(() -> Stream.of(refunds(), silence(), suspects())
+                        .flatMap(Optional::stream)
+                        .toList());
     }
 
     private Optional<String> refunds() {

@@ -202,17 +202,17 @@ final class CreditAndLapsesTest {
     }
 
     @Test
-    void silenceAndLeftoversTogetherAreOnlyPartlySolvedExceptInOlderShifts() {
-        for (Optional<Integer> seed : List.of(Optional.of(1), Optional.<Integer>empty())) {
-            DrillRating rating = Recording.overcharging("charged-twice", seed)
-                    .pin("two-charges")
-                    .act("roll back payments", 4, OVERCHARGING)
-                    .pass(20, FINE)
-                    .diagnosed()
-                    .rating();
+    void silenceAndLeftoversTogetherAreOnlyPartlySolvedUnlessTheEndHasSettledTheLapses() {
+        assertThat(silentRollback().diagnosed().rating().level()).isEqualTo(Rating.HARD);
+        assertThat(silentRollback().diagnosed(Optional.of(List.of())).rating().level())
+                .isEqualTo(Rating.EASY);
+    }
 
-            assertThat(rating.level()).isEqualTo(seed.isPresent() ? Rating.HARD : Rating.EASY);
-        }
+    private static Recording silentRollback() {
+        return Recording.overcharging("charged-twice", Optional.of(1))
+                .pin("two-charges")
+                .act("roll back payments", 4, OVERCHARGING)
+                .pass(20, FINE);
     }
 
     @Test

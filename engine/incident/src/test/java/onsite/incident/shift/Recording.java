@@ -93,8 +93,12 @@ final class Recording {
 
     /// Names the cause as the drill's file does.
     ShiftEvaluation diagnosed() {
+        return diagnosed(Optional.empty());
+    }
+
+    ShiftEvaluation diagnosed(Optional<List<String>> lapses) {
         RootCause cause = drill(slug).cause();
-        add(at -> new ShiftEvent.End(at, ShiftEvent.Ending.STOPPED));
+        add(at -> new ShiftEvent.End(at, Optional.of(ShiftEvent.Ending.STOPPED), Optional.empty(), lapses));
         add(at -> new ShiftEvent.Cause(
                 at,
                 cause.where().getFirst().id(),

@@ -54,16 +54,6 @@ criteria:
     probe: What do you do differently now?
     missed: Name one thing that you've done differently since.
   - include: scope
-    # What readers were asked instead, up to data format 226.
-    earlier:
-      - id: team
-        name: Scope
-        needed: senior
-        scope: true
-        asks: Did colleagues change a decision, follow a plan, or take up a way of working because of something that
-          the candidate personally did? The candidate has to say what those colleagues then did.
-        probe: Did anyone else change their plans or how they work because of what you did?
-        missed: A senior engineer's story changes what colleagues do.
   - id: size
     name: Size
     needed: senior

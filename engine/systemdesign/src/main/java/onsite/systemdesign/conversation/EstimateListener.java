@@ -340,7 +340,8 @@ public record EstimateListener(DesignSession now) {
         return EstimateGrader.ofTexts(
                         now.interview(),
                         now.scale(),
-                        EstimateReading.calculations(now, now.sheet().heardEstimates()))
+                        EstimateReading.calculations(
+                                now.interview(), now.sheet().heardEstimates()))
                 .stream()
                 .filter(grade -> grade.estimate().equals(estimate))
                 .flatMap(grade -> grade.written().stream())

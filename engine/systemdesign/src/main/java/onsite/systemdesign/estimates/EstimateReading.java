@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import onsite.systemdesign.session.DesignSession;
+import onsite.systemdesign.DesignInterview;
 
 /// How the text of an estimate is read. Formulas stay as they are, and reasoning in words becomes formulas.
 ///
@@ -21,7 +21,6 @@ public record EstimateReading(String calculation, String objection, boolean lack
     private static final Pattern UNFINISHED = Pattern.compile(
             "(?i)[×*][^\\d]*$|[÷/+] ?$|(?:÷ by|\\+ (?:them|those|up)|\\b(?:sorry|no wait|wait no|scratch that)\\b)[^\\d]*$"
                     + "|\\b(?:tens|hundreds|several) (?:of )?\\d");
-    private static final double PETABYTE = 1e15;
 
     private record Input(String text, Estimate estimate, Map<String, Quantity> names) {}
 
@@ -111,22 +110,12 @@ public record EstimateReading(String calculation, String objection, boolean lack
         return lacksFirstOperand || UNFINISHED.matcher(SpokenMath.inSigns(text)).find();
     }
 
-    /// Older interviews only take formulas. None of them asked for petabytes, and EB wasn't a unit yet.
-    public static EstimateReading in(
-            DesignSession session, String text, Estimate estimate, Map<String, Quantity> names) {
-        if (session.rules().readsProse()) {
-            return of(text, estimate, names);
-        }
-        return new EstimateReading(
-                estimate.one().value() < PETABYTE ? text.replaceAll("(?<=\\d ?)EB\\b", "eb") : text, "");
-    }
-
     /// Turns the candidate's texts into formulas, by the id of the estimate.
-    public static Map<String, String> calculations(DesignSession session, Map<String, String> texts) {
+    public static Map<String, String> calculations(DesignInterview interview, Map<String, String> texts) {
         Map<String, String> calculations = new HashMap<>();
         Map<String, Quantity> names = new HashMap<>();
-        for (Estimate estimate : session.interview().estimates()) {
-            EstimateReading reading = in(session, texts.getOrDefault(estimate.id(), ""), estimate, names);
+        for (Estimate estimate : interview.estimates()) {
+            EstimateReading reading = of(texts.getOrDefault(estimate.id(), ""), estimate, names);
             calculations.put(estimate.id(), reading.calculation());
             reading.result(names).ifPresent(result -> names.put(estimate.id(), estimate.inUnit(result)));
         }

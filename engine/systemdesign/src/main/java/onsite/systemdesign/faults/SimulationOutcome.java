@@ -3,7 +3,6 @@ package onsite.systemdesign.faults;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import onsite.systemdesign.ScaleParameters;
 import onsite.systemdesign.ServiceObjective;
 import onsite.systemdesign.ServiceObjectives;
@@ -39,9 +38,9 @@ public record SimulationOutcome(
         List<Double> sent,
         List<Double> failed) {
     public SimulationOutcome {
-        // Outcomes that earlier versions stored have neither.
-        sent = List.copyOf(Objects.requireNonNullElse(sent, List.of()));
-        failed = List.copyOf(Objects.requireNonNullElse(failed, List.of()));
+
+        sent = List.copyOf(sent);
+        failed = List.copyOf(failed);
         busy = Map.copyOf(busy);
         served = List.copyOf(served);
         seconds = List.copyOf(seconds);

@@ -94,12 +94,12 @@ public final class DesignAnswers {
         discussion.dives().forEach(asked -> answers.add(dive(asked, conversation(asked))));
         for (DeepDiveQuestion dive : skipped(allowed)) {
             var unasked = new AskedDive(session.fitted(dive), 0, session.drawing(), session.drawing());
-            answers.add(dive(unasked, session.rules().asksEverything() ? aboutInvariantsOf(dive) : List.of()));
+            answers.add(dive(unasked, aboutInvariantsOf(dive)));
         }
         session.invariants().forEach(each -> answers.add(invariant(each)));
         answers.addAll(new ModelClaims(session).answers(explanations()));
         // A model counts its own help, so the reader counts it again.
-        if (session.rules().chargesForHelp() && lines.stream().anyMatch(Line::byModel)) {
+        if (lines.stream().anyMatch(Line::byModel)) {
             String prepared = session.isSimulated()
                     ? "\nThe prepared faults, the simulation's results, and questions about them"
                     : "\nThe prepared deep dives, and questions about them,";
@@ -146,9 +146,7 @@ public final class DesignAnswers {
                 ? session.interview().faults()
                 : session.interview().deepDives().subList(0, 2);
         List<DeepDiveQuestion> atLeast = discussion.dives().isEmpty() ? main : List.of();
-        if (!session.rules().asksEverything()) {
-            return atLeast;
-        }
+
         long timeFor = allowed.minus(session.usedBeforeWrapUp()).dividedBy(DIVE_TIME);
         Stream<DeepDiveQuestion> unasked = session.interview().deepDives(session.level()).stream()
                 .filter(dive -> !discussion.wasAsked(dive) && session.isUnlocked(dive))
@@ -195,7 +193,6 @@ public final class DesignAnswers {
         String drawing = session.design()
                 .understood()
                 .map(design -> DrawingDescription.of(design, session.drawing(), session.scale()))
-                .or(() -> session.design().asMeant().map(design -> DrawingDescription.of(design, session.drawing())))
                 .map("\n\nTheir final drawing:\n"::concat)
                 .orElse("");
         String risk = invariant
@@ -211,7 +208,7 @@ public final class DesignAnswers {
     }
 
     private void addIgnoredProbe(List<Exchange> conversation, String key) {
-        if (session.rules().asksEverything() && !conversation.isEmpty()) {
+        if (!conversation.isEmpty()) {
             discussion
                     .ignoredProbe(key)
                     .ifPresent(probe -> conversation.add(new Exchange(Answer.FOLLOW_UP + probe, "")));
@@ -231,7 +228,7 @@ public final class DesignAnswers {
                 .filter(it -> it.isGeneral()
                         || it.noticed().contains(topic)
                         || it.dive().startsWith(Invariant.TOPIC)
-                        || (session.rules().takesNotes() && !it.asks()))
+                        || !it.asks())
                 .map(it -> exchange(it, it.line() - 1));
         List<Exchange> conversation = new ArrayList<>();
         conversation.add(new Exchange(question, session.written(topic).strip()));
@@ -252,8 +249,7 @@ public final class DesignAnswers {
     private List<Exchange> conversation(AskedDive asked) {
         DeepDiveQuestion dive = asked.wording();
         String topic = DesignDiscussion.topic(dive);
-        boolean buildsOn = (dive.event().isEmpty() || session.rules().takesNotes())
-                && (discussion.noticed(topic) || !session.answer(dive).isEmpty());
+        boolean buildsOn = discussion.noticed(topic) || !session.answer(dive).isEmpty();
         List<Exchange> conversation = new ArrayList<>(buildsOn ? noteFields(session) : List.of());
         for (Message message : discussion.messages()) {
             if (message.dive().equals(dive.id())) {

@@ -11,7 +11,6 @@ import onsite.exercise.interview.Grade;
 import onsite.exercise.text.HumanFormat;
 import onsite.systemdesign.MetricFormat;
 import onsite.systemdesign.RequestPathRequirement;
-import onsite.systemdesign.WalkthroughQuiz;
 import onsite.systemdesign.estimates.Estimate;
 import onsite.systemdesign.estimates.EstimateGrader;
 import onsite.systemdesign.estimates.RequiredEstimates;
@@ -95,7 +94,7 @@ final class DesignGrader {
     }
 
     private List<DesignTranscript.Help> hints() {
-        return session.rules().chargesForHelp()
+        return !session.isRepair()
                 ? session.transcript().help().stream()
                         .filter(DesignTranscript.Help::counts)
                         .toList()
@@ -147,9 +146,7 @@ final class DesignGrader {
         if (!survives) {
             lacks.add("a design that survives every failure");
         }
-        if (!session.walkthrough().isStrong()) {
-            lacks.add("at most one wrong answer about how it works");
-        }
+
         if (!hints().isEmpty()) {
             lacks.add("a design without hints");
         }
@@ -237,7 +234,7 @@ final class DesignGrader {
                 .orElse(
                         isBlank(estimate)
                                 ? "you didn't estimate this"
-                                : "you didn't have a number before " + session.deadline("you started drawing"));
+                                : "you didn't have a number before the first simulation");
         String guess = "";
         if (grade.close()) {
             guess = ", but didn't derive it from this interview's numbers";
@@ -268,33 +265,11 @@ final class DesignGrader {
         return drawing.get()
                 .broken()
                 .flatMap(need -> flaw(
-                        MeasurementScorer.asRead(session, need.missing().orElse("Your design doesn't do its job.")),
+                        MeasurementScorer.asRead(need.missing().orElse("Your design doesn't do its job.")),
                         "It misses this requirement: “" + need.says() + ".”",
                         need.hint()))
                 .or(() -> tooSmall(peak.get()))
-                .or(() -> tooExpensive(drawing.get().cost()))
-                .or(this::ungrounded)
-                .or(this::unexplained);
-    }
-
-    private Optional<Flaw> unexplained() {
-        WalkthroughQuiz walk = session.walkthrough();
-        if (walk.isPassed()) {
-            return Optional.empty();
-        }
-        int missed = walk.answers().size() - walk.right();
-        if (walk.size() - missed >= walk.needed()) {
-            return flaw(
-                    "You ended before explaining how your design works.",
-                    "You answered %d of the %d questions about it."
-                            .formatted(walk.answers().size(), walk.size()),
-                    "Leave a few minutes for the questions that come after the drawing.");
-        }
-        return flaw(
-                "You drew the parts, but couldn't explain how they work.",
-                "You got %d of %d questions about your design right. It counts once you get %d."
-                        .formatted(walk.right(), walk.size(), walk.needed()),
-                "Read the strong answers below, and follow one request through your drawing.");
+                .or(() -> tooExpensive(drawing.get().cost()));
     }
 
     private Optional<Flaw> tooSmall(SimulationOutcome peak) {
@@ -325,30 +300,6 @@ final class DesignGrader {
                 "It costs %s a month, and you have %s."
                         .formatted(MetricFormat.dollars(cost), MetricFormat.dollars(budget)),
                 MeasurementScorer.DIVIDE);
-    }
-
-    private Optional<Flaw> ungrounded() {
-        if (session.sheet().didGroundwork()) {
-            return Optional.empty();
-        }
-        if (work.hasLoad()) {
-            return Optional.of(new Flaw(
-                    "You drew before sizing the system.",
-                    "You worked out the load, but neither of the other estimates.",
-                    "A design counts once you've calculated the load and one more of them.",
-                    session.frozenAt()));
-        }
-        EstimateGrader.Grade load = work.load();
-        String advice = "Calculate the load first, and then draw a design for it.";
-        if (load.written().isEmpty()) {
-            return Optional.of(new Flaw(
-                    "You drew without knowing the load.",
-                    "You had no number for the requests at peak when you started drawing.",
-                    advice,
-                    session.frozenAt()));
-        }
-        String headline = load.close() ? "You guessed the load." : "You designed for the wrong load.";
-        return Optional.of(new Flaw(headline, mistake(load), advice, session.frozenAt()));
     }
 
     private Optional<Flaw> flaw(String headline, String measured, String advice) {

@@ -90,7 +90,7 @@ public final class DesignWeaknesses {
         if (peak.get().overloaded() || drawing.get().cost() > 2 * session.budget()) {
             return Habit.SIZING;
         }
-        return session.sheet().didGroundwork() ? Habit.DATA_FLOW : Habit.ESTIMATES;
+        return Habit.DATA_FLOW;
     }
 
     private Weakness lostPoints(DesignScorecard.Row row, Flaw flaw) {

@@ -121,15 +121,11 @@ final class MeasurementScorer {
     }
 
     private Flaw missing(RequestPathRequirement need, Optional<DeepDiveQuestion> dive) {
-        return new Flaw(
-                asRead(session, need.missing().orElse("A part is missing.")), need.hint(), "", session.latest(), dive);
+        return new Flaw(asRead(need.missing().orElse("A part is missing.")), need.hint(), "", session.latest(), dive);
     }
 
     /// Onsite may have missed a route that the candidate meant.
-    static String asRead(DesignSession session, String claim) {
-        if (!session.rules().takesNotes()) {
-            return claim;
-        }
+    static String asRead(String claim) {
         boolean startsWithAcronym = claim.matches("[A-Z]{2}.*");
         return "As Onsite read your drawing, "
                 + (startsWithAcronym ? claim : Character.toLowerCase(claim.charAt(0)) + claim.substring(1));
@@ -168,10 +164,9 @@ final class MeasurementScorer {
                     session.latest(),
                     Optional.of(dive));
         }
-        boolean hasOtherCause = session.interpretsDrawings()
-                && FaultWording.of(session, dive)
-                        .filter(it -> it.isContradictedBy(outcome))
-                        .isPresent();
+        boolean hasOtherCause = FaultWording.of(session, dive)
+                .filter(it -> it.isContradictedBy(outcome))
+                .isPresent();
         String advice = hasOtherCause
                 ? "Nothing behind a cache was overloaded. Follow one request, and look for a part that's too small or a call that's too slow."
                 : dive.strong();
@@ -321,12 +316,12 @@ final class MeasurementScorer {
         }
         String measured = "";
         if (asked > 0) {
-            measured += "You asked about %d of %d requirements before %s"
-                    .formatted(asked, met.size(), session.deadline("you drew"));
+            measured +=
+                    "You asked about %d of %d requirements before the first simulation".formatted(asked, met.size());
             measured += points < asked ? ", and your design meets %d of these. ".formatted(points) : ". ";
         }
         if (!late.isEmpty()) {
-            measured += "You asked about %s too late, after %s. ".formatted(topics(late), session.deadline("you drew"));
+            measured += "You asked about %s too late, after the first simulation. ".formatted(topics(late));
         }
         if (!unasked.isEmpty()) {
             measured += "You didn't ask " + unasked.values().stream().limit(2).collect(Collectors.joining(" or "));
@@ -334,9 +329,7 @@ final class MeasurementScorer {
         String headline = "It misses requirements you asked about.";
         String advice = "Check your design against each answer before you call it done.";
         if (asked < QUESTIONS) {
-            headline = session.rules().takesNotes()
-                    ? "You didn't ask enough questions."
-                    : "You drew before asking enough questions.";
+            headline = "You didn't ask enough questions.";
             advice = "Before you draw, ask about "
                     + topics(Stream.concat(late.stream(), unasked.keySet().stream())
                             .toList()) + ".";

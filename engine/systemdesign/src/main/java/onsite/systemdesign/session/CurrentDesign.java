@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import onsite.catalog.yaml.ErrorSink;
 import onsite.simulation.design.Architecture;
-import onsite.systemdesign.compat.LiteralDrawings;
 import onsite.systemdesign.drawing.DiagramShapeExtractor;
 import onsite.systemdesign.faults.CandidateDesign;
 import onsite.systemdesign.routes.StatedRoutes;
@@ -33,10 +32,6 @@ public final class CurrentDesign {
             return Optional.empty();
         }
 
-        if (!session.rules().takesNotes()) {
-            return new LiteralDrawings(session.interview(), session.scale())
-                    .read(progress.drawing, session.interpretsDrawings(), mistakes);
-        }
         return understood()
                 .or(() -> UnderstoodDesign.of(
                         progress.drawing, progress.stated, session.interview(), session.scale(), mistakes))
@@ -45,11 +40,9 @@ public final class CurrentDesign {
                         .missing(progress.unbacked));
     }
 
-    /// Empty if the drawing is invalid, or the interview isn't simulated, or ended under earlier rules.
+    /// Empty if the drawing is invalid, or the interview isn't simulated.
     public Optional<UnderstoodDesign> understood() {
-        return session.rules().takesNotes() && session.isSimulated()
-                ? understood(progress.drawing, progress.stated)
-                : Optional.empty();
+        return session.isSimulated() ? understood(progress.drawing, progress.stated) : Optional.empty();
     }
 
     private Optional<UnderstoodDesign> understood(String drawing, StatedRoutes stated) {
@@ -60,9 +53,7 @@ public final class CurrentDesign {
 
     /// The calls by request type, with only the candidate's own settings. Empty if the drawing is invalid.
     public Optional<Architecture> asMeant() {
-        return session.rules().takesNotes()
-                ? understood().map(UnderstoodDesign::asMeant)
-                : new LiteralDrawings(session.interview(), session.scale()).asDrawn(progress.drawing);
+        return understood().map(UnderstoodDesign::asMeant);
     }
 
     /// Whether another run would simulate a different design than the last one.

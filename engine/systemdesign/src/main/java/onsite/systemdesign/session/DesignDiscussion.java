@@ -154,7 +154,7 @@ public final class DesignDiscussion {
     /// Picks the next follow-up question.
     ///
     /// @param dive the id of the open deep dive or invariant, or empty
-    /// @param proposed a model's question, which only the messages of older interviews have
+    /// @param proposed a model's question; may be empty
     Optional<Probe> nextProbe(
             String dive, DesignPhase phase, Set<String> alsoCovered, Optional<Probe> proposed, int limit) {
         Progress sofar = progress(dive, phase);

@@ -15,7 +15,6 @@ import onsite.interviewer.Reply;
 import onsite.interviewer.TurnResult;
 import onsite.rubrics.RouteNotes;
 import onsite.systemdesign.DesignBrief;
-import onsite.systemdesign.compat.MatchedMessage;
 import onsite.systemdesign.faults.SimulationOutcome;
 import onsite.systemdesign.routes.Decision;
 import onsite.systemdesign.routes.RouteStep;
@@ -24,46 +23,32 @@ import onsite.systemdesign.routes.RouteStep;
 public sealed interface DesignEvent {
     /// @param design the interview's slug
     /// @param numbers as `ScaleRandomizer.text` writes them
-    /// @param groundwork whether calculations are required before drawing
-    /// @param walkthrough the ids of the `WalkthroughQuiz` questions that count for the score; empty with a reader
+    /// @param groundwork whether an estimate has to come from the interview's numbers
+
     /// @param round the id of the mock round; empty for a repair
     /// @param drawing the earlier design that this session repairs, or empty
     /// @param dive the deep dive that the earlier design failed, or empty
     /// @param reader whether a reader gets the candidate's words, so that the interviewer asks for them
-    /// @param conversation like `observations`, see [onsite.systemdesign.compat.DesignRuleVersion#of]
+
     record Begin(
             String design,
             Optional<Level> level,
             String numbers,
             String seed,
             boolean groundwork,
-            List<String> walkthrough,
+
             String round,
             String drawing,
             String dive,
-            boolean reader,
-            boolean conversation,
-            boolean observations)
+            boolean reader)
             implements DesignEvent {
         Begin in(String otherRound) {
-            return new Begin(
-                    design,
-                    level,
-                    numbers,
-                    seed,
-                    groundwork,
-                    walkthrough,
-                    otherRound,
-                    drawing,
-                    dive,
-                    reader,
-                    conversation,
-                    observations);
+            return new Begin(design, level, numbers, seed, groundwork, otherRound, drawing, dive, reader);
         }
 
         /// A session with the level's usual numbers and no required calculations.
         public static Begin plain(Level level, String drawing, String dive) {
-            return new Begin("", Optional.of(level), "", "", false, List.of(), "", drawing, dive, false, false, false);
+            return new Begin("", Optional.of(level), "", "", false, "", drawing, dive, false);
         }
     }
 
@@ -156,24 +141,15 @@ public sealed interface DesignEvent {
     /// @param skipped the ids of the `OpenQuestion`s that they left unanswered
     record Confirm(List<String> routes, List<String> skipped) implements DesignEvent {}
 
-    /// From here on, an interview that began in an earlier version goes on under today's rules.
-    record Upgrade() implements DesignEvent {}
-
     /// Takes back the candidate's latest message. Help that it got still counts.
     record Withdraw() implements DesignEvent {}
 
     /// Whether it has words that the candidate sent to the interviewer.
     default boolean isMessage() {
-        return this instanceof Say || (this instanceof Talk talk && !talk.text().isEmpty());
+        return this instanceof Talk talk && !talk.text().isEmpty();
     }
 
-    /// Only earlier versions stored these.
-    record Say(MatchedMessage message) implements DesignEvent {}
-
     record Estimate(String id, String text) implements DesignEvent {}
-
-    /// An estimate from the message before it, as formulas. Only earlier versions stored these.
-    record Dictate(String id, String text) implements DesignEvent {}
 
     /// A new version of the design.
     record Draw(String text) implements DesignEvent {}

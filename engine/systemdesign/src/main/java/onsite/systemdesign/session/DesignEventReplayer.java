@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.coach.session.TimedEvent;
 import onsite.interviewer.Line;
@@ -19,12 +18,7 @@ import onsite.interviewer.Topic;
 import onsite.rubrics.Turn.Probe;
 import onsite.systemdesign.DeepDiveQuestion;
 import onsite.systemdesign.DesignInterview;
-import onsite.systemdesign.HiddenRequirement;
 import onsite.systemdesign.Invariant;
-import onsite.systemdesign.WalkthroughQuiz;
-import onsite.systemdesign.compat.DesignRuleVersion;
-import onsite.systemdesign.compat.MatchedMessage;
-import onsite.systemdesign.compat.MatchedMessageReplies;
 import onsite.systemdesign.drawing.DiagramLayout;
 import onsite.systemdesign.drawing.DiagramShapeExtractor;
 import onsite.systemdesign.routes.Decision;
@@ -44,7 +38,6 @@ final class DesignEventReplayer {
     private final DesignInterview interview;
     private final DesignDiscussion discussion;
     private final RouteRecorder routes;
-    private final MatchedMessageReplies oldReplies = new MatchedMessageReplies();
 
     DesignEventReplayer(
             DesignSession session, DesignProgress progress, DesignInterviewer interviewer, DesignEvent.Begin first) {
@@ -95,10 +88,8 @@ final class DesignEventReplayer {
             if (event instanceof DesignEvent.Talk talk && talk.reply().help() > 0) {
                 Reply help = talk.reply().withFacts(List.of()).withAnswer("");
                 events.put(position, new TimedEvent<>(DesignEvent.Talk.unprompted(help), timed.at()));
-            } else if (event instanceof DesignEvent.Talk
-                    || event instanceof DesignEvent.Say
-                    || event instanceof DesignEvent.Dictate
-                    || isFromMessage(event)) {
+            } else if (event instanceof DesignEvent.Talk || isFromMessage(event)) {
+
                 events.remove(position);
             }
             if (event.isMessage()) {
@@ -118,29 +109,15 @@ final class DesignEventReplayer {
         };
     }
 
-    /// A reader needs a mock round. Without one, the multiple-choice questions still count.
-    private void upgrade() {
-        boolean wasInQuiz = progress.step == DesignPhase.DEEP_DIVE
-                && session.walkthrough().open().isPresent();
-        progress.rules = session.isRepair() ? DesignRuleVersion.REPAIR : DesignRuleVersion.CURRENT;
-        if (progress.atPeak.isEmpty()) {
-            progress.frozen = Optional.empty();
-        }
-        progress.needsReader |= !session.mockRound().isEmpty();
-        if (wasInQuiz && progress.needsReader) {
-            askNextQuestion();
-        }
-    }
-
     private void apply(TimedEvent<DesignEvent> timed) {
         if (!session.isOver()) {
             progress.latest = timed.at();
         }
         switch (timed.event()) {
             case DesignEvent.Begin _, DesignEvent.Freeze _, DesignEvent.Withdraw _ -> {}
-            case DesignEvent.Upgrade _ -> upgrade();
+
             case DesignEvent.Talk talk -> talk(talk);
-            case DesignEvent.Say(MatchedMessage message) -> convert(message);
+
             case DesignEvent.Estimate(String id, String text) -> {
                 progress.observations.dismiss(id);
                 estimate(id, text);
@@ -160,17 +137,11 @@ final class DesignEventReplayer {
                 accept();
                 routes.confirm(confirmed);
             }
-            case DesignEvent.Dictate(String id, String text) -> estimate(id, text);
+
             case DesignEvent.Draw(String text) -> draw(text);
             case DesignEvent.Note(String api, String data) -> progress.written.putAll(Map.of("api", api, "data", data));
             case DesignEvent.Go(DesignPhase to) -> moveTo(to);
-            case DesignEvent.Choose choice -> {
-                session.practice().hear(choice);
-                session.walkthrough().hear(choice).ifPresent(answer -> {
-                    interviewer.hearChoice(answer);
-                    askNextQuestion();
-                });
-            }
+            case DesignEvent.Choose choice -> session.practice().hear(choice);
             case DesignEvent.Run run -> recordRun(run);
             case DesignEvent.Next _ -> next();
             case DesignEvent.Measure measure -> progress.measure = measure;
@@ -269,29 +240,6 @@ final class DesignEventReplayer {
         }
     }
 
-    private void convert(MatchedMessage message) {
-        boolean afterMenu = session.lines().getLast().topic() instanceof Topic.Guess;
-        progress.asked.addAll(message.facts());
-        file(message.text(), message.asks(), message.covered());
-        session.transcript().add(Line.candidate(message.text()));
-        var then = new MatchedMessageReplies.Moment(
-                progress.rules,
-                facts(message.facts()).map(HiddenRequirement::answer).collect(Collectors.joining(" ")),
-                facts(message.maybe()).map(fact -> fact.asks().getFirst()).toList(),
-                afterMenu,
-                session.scope(),
-                session.scale()::fill,
-                session::nextProbe);
-        for (Reply reply : oldReplies.to(message, then)) {
-            session.transcript().say(reply);
-            noteProbe(reply);
-        }
-    }
-
-    private Stream<HiddenRequirement> facts(List<String> ids) {
-        return interview.facts(session.level()).stream().filter(fact -> ids.contains(fact.id()));
-    }
-
     /// Files a message under the current step and deep dive.
     private void file(String text, boolean asks, List<String> covered) {
         discussion.hear(text, asks, covered, session.lines().size(), session.phase(), session.scope());
@@ -314,37 +262,15 @@ final class DesignEventReplayer {
         }
         progress.drawing = text;
         progress.current.ifPresent(dive -> discussion.drew(dive, text));
-        if (progress.rules.takesNotes()) {
-            progress.runs.forgetUntested();
-            progress.step = Collections.max(List.of(progress.step, DesignPhase.DESIGN));
-        } else {
-            beginDrawingWithGate();
-        }
-    }
-
-    private void beginDrawingWithGate() {
-        if (progress.step.compareTo(DesignPhase.DESIGN) < 0) {
-            moveTo(DesignPhase.DESIGN);
-        }
-        if (progress.step.compareTo(DesignPhase.DESIGN) >= 0 && progress.frozen.isEmpty()) {
-            progress.frozen = Optional.of(progress.snapshot());
-        }
+        progress.runs.forgetUntested();
+        progress.step = Collections.max(List.of(progress.step, DesignPhase.DESIGN));
     }
 
     private void moveTo(DesignPhase to) {
         boolean movesForward = to.compareTo(progress.step) > 0;
-        boolean hasGate = !progress.rules.takesNotes();
+
         progress.pendingTrial = Optional.empty();
-        boolean beginsDrawing =
-                hasGate && progress.step.compareTo(DesignPhase.DESIGN) < 0 && to.compareTo(DesignPhase.DESIGN) >= 0;
-        // Interviews without randomized numbers predate this check.
-        if (beginsDrawing
-                && progress.frozen.isEmpty()
-                && !first.numbers().isEmpty()
-                && session.gate().doubts(session.sheet().groundwork(progress.estimates))) {
-            progress.step = DesignPhase.ESTIMATE;
-            return;
-        }
+
         if (to == DesignPhase.DEEP_DIVE
                 && progress.step == DesignPhase.DESIGN
                 && progress.atPeak
@@ -356,12 +282,7 @@ final class DesignEventReplayer {
         if (to == DesignPhase.DESIGN) {
             progress.runs.forgetUntested();
         }
-        if (hasGate
-                && to.compareTo(DesignPhase.DESIGN) >= 0
-                && !progress.drawing.isEmpty()
-                && progress.frozen.isEmpty()) {
-            progress.frozen = Optional.of(progress.snapshot());
-        }
+
         if (movesForward && to == DesignPhase.DEEP_DIVE) {
             remindOfNotes();
             askNextQuestion();
@@ -380,20 +301,12 @@ final class DesignEventReplayer {
                 .anyMatch(topic -> session.written(topic).isBlank() && !session.isCovered(topic));
         if (session.needsReader() && missing && discussion.dives().isEmpty()) {
             interviewer.say(
-                    progress.rules.takesNotes()
-                            ? "If you haven't covered both your API and your tables, tell me about them before we"
-                                    + " finish."
-                            : "If you haven't given me both your API and your tables, write them down before we"
-                                    + " finish.");
+                    "If you haven't covered both your API and your tables, tell me about them before we finish.");
         }
     }
 
     private void askNextQuestion() {
-        Optional<WalkthroughQuiz.Question> open = session.walkthrough().open();
-        if (open.isPresent()) {
-            interviewer.say(open.get().ask());
-            return;
-        }
+
         progress.current = interview.deepDives(session.level()).stream()
                 .filter(dive -> progress.runs.first(dive).isEmpty() && !progress.passed.contains(dive.id()))
                 .filter(dive -> dive.event().isPresent() || !session.isAnswered(dive))
@@ -417,9 +330,8 @@ final class DesignEventReplayer {
         progress.lastRun = Optional.of(new DesignProgress.Version(
                 progress.drawing, progress.stated, discussion.messages().size()));
         // A run that only finds a missing part shows no numbers.
-        if (progress.frozen.isEmpty()
-                && progress.rules.takesNotes()
-                && (dive.isPresent() || run.unmet().isEmpty())) {
+        if (progress.frozen.isEmpty() && (dive.isPresent() || run.unmet().isEmpty())) {
+
             progress.frozen = Optional.of(progress.snapshot());
         }
         if (dive.isEmpty()) {

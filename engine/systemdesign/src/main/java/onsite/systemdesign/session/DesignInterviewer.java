@@ -6,7 +6,6 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import onsite.exercise.interview.Level;
-import onsite.interviewer.Line;
 import onsite.interviewer.Move;
 import onsite.interviewer.Reply;
 import onsite.systemdesign.DeepDiveQuestion;
@@ -14,7 +13,6 @@ import onsite.systemdesign.DesignInterview;
 import onsite.systemdesign.HiddenRequirement;
 import onsite.systemdesign.MetricFormat;
 import onsite.systemdesign.ScaleParameters;
-import onsite.systemdesign.WalkthroughQuiz;
 import onsite.systemdesign.estimates.Estimate;
 import onsite.systemdesign.estimates.EstimateGrader.Grade;
 import onsite.systemdesign.estimates.RequiredEstimates;
@@ -33,7 +31,6 @@ public final class DesignInterviewer {
                     + " arrive at peak, but your design handles only {capacity}. {bottleneck} is"
                     + " the bottleneck. What would you change?";
 
-    private static final String WRITE_DOWN = " Then write down your API, and your tables with their keys.";
     private static final String DRAW = "Now draw it. What does a request pass through?";
 
     private final DesignInterview interview;
@@ -68,19 +65,6 @@ public final class DesignInterviewer {
         return interview.facts(level).stream().filter(which).toList();
     }
 
-    void hearChoice(WalkthroughQuiz.Answer answer) {
-        transcript.add(Line.candidate(answer.text()));
-        String ours = "A strong answer: " + answer.question().right() + ".";
-        say(
-                answer.isRight()
-                        ? "Okay."
-                        : answer.question()
-                                        .reply(answer.text())
-                                        .map(it -> it + " ")
-                                        .orElse("")
-                                + ours);
-    }
-
     void begin(DesignPhase step, Set<String> asked) {
         switch (step) {
             case CLARIFY, DEEP_DIVE, WRAP_UP -> {}
@@ -89,7 +73,7 @@ public final class DesignInterviewer {
                 if (!missing.isEmpty()) {
                     say("You'll need a few numbers. " + HiddenRequirement.answers(missing));
                 }
-                if (!progress.rules.takesNotes() || !hasLoadEstimate()) {
+                if (!hasLoadEstimate()) {
                     say("How many requests do we have to handle at peak?");
                 } else {
                     say("I have your number for the load. What else would you size?");
@@ -100,12 +84,7 @@ public final class DesignInterviewer {
     }
 
     private String askForNotes() {
-        if (!progress.needsReader) {
-            return "";
-        }
-        return progress.rules.takesNotes()
-                ? " I'd also like to hear your API, and your tables with their keys."
-                : WRITE_DOWN;
+        return progress.needsReader ? " I'd also like to hear your API, and your tables with their keys." : "";
     }
 
     private boolean hasLoadEstimate() {
@@ -168,9 +147,9 @@ public final class DesignInterviewer {
             text = "That run doesn't count, because something is missing. " + run.unmet();
             explain = "";
         } else if (failed) {
-            boolean isHint = progress.rules.chargesForHelp();
-            text = isHint ? "{result} What went wrong, and what would you change?" : missed(dive, run);
-            explain = isHint ? "" : " Tell me what went wrong, and why your fix works.";
+            // Naming the fix would be a hint.
+            text = progress.isRepair ? missed(dive, run) : "{result} What went wrong, and what would you change?";
+            explain = "";
         } else {
             text = "It held.";
             explain = " Tell me what could have gone wrong, and what in your design prevents it.";

@@ -13,7 +13,6 @@ import onsite.exercise.interview.Grade;
 import onsite.systemdesign.DeepDiveQuestion;
 import onsite.systemdesign.Invariant;
 import onsite.systemdesign.RequestPathRequirement;
-import onsite.systemdesign.compat.DesignRuleVersion;
 import onsite.systemdesign.drawing.DiagramLayout;
 import onsite.systemdesign.routes.StatedRoutes;
 import onsite.systemdesign.session.DesignSession.DiveRun;
@@ -46,8 +45,8 @@ final class DesignProgress {
     DesignPhase step = DesignPhase.CLARIFY;
     String drawing;
     String board;
-    DesignRuleVersion rules;
-    boolean needsReader;
+    final boolean isRepair;
+    final boolean needsReader;
     boolean isRehearsal;
     Instant latest;
     Optional<Snapshot> frozen = Optional.empty();
@@ -59,7 +58,7 @@ final class DesignProgress {
     Optional<Grade> guess = Optional.empty();
 
     DesignProgress(DesignEvent.Begin first, Instant began) {
-        this.rules = DesignRuleVersion.of(first.conversation(), first.observations());
+        this.isRepair = !first.drawing().isEmpty();
         this.needsReader = first.reader();
         this.drawing = DiagramLayout.without(first.drawing());
         this.board = first.drawing();

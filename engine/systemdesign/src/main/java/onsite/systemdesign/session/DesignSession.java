@@ -26,8 +26,6 @@ import onsite.systemdesign.RequestPathRequirement;
 import onsite.systemdesign.ScaleParameters;
 import onsite.systemdesign.ScaleRandomizer;
 import onsite.systemdesign.WalkthroughQuiz;
-import onsite.systemdesign.compat.DesignRuleVersion;
-import onsite.systemdesign.compat.EstimateGate;
 import onsite.systemdesign.faults.DesignSimulator;
 import onsite.systemdesign.faults.FallbackFaultTarget;
 import onsite.systemdesign.faults.FaultFactory;
@@ -48,12 +46,9 @@ public final class DesignSession implements SessionState {
     private final Level level;
     private final ScaleParameters scale;
     private final DesignInterviewer interviewer;
-    private final EstimateGate gate;
     private final DesignDiscussion discussion;
     private final DesignTranscript transcript;
-    private final WalkthroughQuiz walkthrough;
     private final WalkthroughQuiz practice;
-    private final WalkthroughQuiz noQuiz = new WalkthroughQuiz(List.of(), 0);
     private final DesignProgress progress;
     private final List<TimedEvent<DesignEvent>> events;
     private final SavedLines saved;
@@ -81,14 +76,12 @@ public final class DesignSession implements SessionState {
         progress = new DesignProgress(first, began);
         design = new CurrentDesign(this, progress);
         interviewer = new DesignInterviewer(interview, level, scale, progress, transcript);
-        gate = new EstimateGate(interview, level, interviewer::say);
+
         discussion = new DesignDiscussion(level);
-        walkthrough = new WalkthroughQuiz(
-                interview.walkthrough().stream()
-                        .filter(it -> first.walkthrough().contains(it.id()))
-                        .toList(),
+
+        practice = new WalkthroughQuiz(
+                first.reader() ? interview.walkthrough() : List.of(),
                 first.seed().hashCode());
-        practice = new WalkthroughQuiz(interview.walkthrough(), first.seed().hashCode());
 
         new DesignEventReplayer(this, progress, interviewer, first).replay(events);
     }
@@ -100,8 +93,7 @@ public final class DesignSession implements SessionState {
                 .flatMap(_ -> design().drawn((_, _) -> {}))
                 .flatMap(it -> FallbackFaultTarget.forCache(it.architecture()))
                 .map(part -> dive.withoutCache(MetricFormat.label(part.name())))
-                .or(() ->
-                        interpretsDrawings() ? FaultWording.of(this, dive).map(FaultWording::fitted) : Optional.empty())
+                .or(() -> FaultWording.of(this, dive).map(FaultWording::fitted))
                 .orElse(dive);
     }
 
@@ -110,18 +102,14 @@ public final class DesignSession implements SessionState {
         return interview.isSimulated();
     }
 
-    public boolean interpretsDrawings() {
-        return rules().interpretsDrawings() || isRepair();
-    }
-
     /// A sentence that names the parts that the open deep dive's fault hits.
     public Optional<String> faultTargets() {
         return discussed().flatMap(dive -> FaultWording.of(this, dive)).flatMap(FaultWording::targets);
     }
 
-    /// Empty for repairs, and for older interviews.
+    /// Empty for a repair.
     public List<Invariant> invariants() {
-        if (!rules().asksEverything()) {
+        if (isRepair()) {
             return List.of();
         }
         Stream<Invariant> lag = design().understood().stream()
@@ -161,14 +149,9 @@ public final class DesignSession implements SessionState {
         return discussion;
     }
 
-    /// The multiple-choice questions that count for the score. Only an interview without a reader has any.
-    public WalkthroughQuiz walkthrough() {
-        return needsReader() ? noQuiz : walkthrough;
-    }
-
     /// The multiple-choice questions of an interview with a reader, which decide nothing.
     public WalkthroughQuiz practice() {
-        return needsReader() ? practice : noQuiz;
+        return practice;
     }
 
     /// Whether the candidate read the worked design first, so that they get no vote.
@@ -176,14 +159,9 @@ public final class DesignSession implements SessionState {
         return progress.isRehearsal;
     }
 
-    /// Whether its vote waits for a reader. False for repairs, and for interviews that predate readers.
+    /// Whether its vote waits for a reader. False for a repair.
     public boolean needsReader() {
         return progress.needsReader;
-    }
-
-    /// Completes “before”, for the moment up to which questions and estimates count.
-    public String deadline(String ofEarlierRules) {
-        return rules().takesNotes() ? "the first simulation" : ofEarlierRules;
     }
 
     public Set<String> countedQuestions() {
@@ -319,25 +297,6 @@ public final class DesignSession implements SessionState {
         return transcript;
     }
 
-    /// Those of today, unless it ended in an earlier version.
-    public DesignRuleVersion rules() {
-        return progress.rules;
-    }
-
-    /// Whether it began in an earlier version, and needs a [DesignEvent.Upgrade] to go on.
-    public boolean isOutdated() {
-        return !isOver() && !rules().takesNotes();
-    }
-
-    public boolean wasUpgraded() {
-        return rules() != DesignRuleVersion.of(first.conversation(), first.observations());
-    }
-
-    /// Whether the strong answers wait for the reader's follow-up questions.
-    public boolean withholdsAnswers() {
-        return rules().withholdsAnswers();
-    }
-
     /// The id of the open deep dive or invariant; empty if there is none.
     public String scope() {
         return discussed()
@@ -359,10 +318,6 @@ public final class DesignSession implements SessionState {
         return discussion.nextProbe(scope(), phase(), alsoCovered, proposed, limit);
     }
 
-    EstimateGate gate() {
-        return gate;
-    }
-
     public DesignInterviewer interviewer() {
         return interviewer;
     }
@@ -373,7 +328,6 @@ public final class DesignSession implements SessionState {
                 .filter(fact -> !fact.confirmed().isBlank())
                 .filter(fact -> isRepair()
                         || progress.asked.contains(fact.id())
-                        || gate.told(fact)
                         || fact.essential() && progress.step != DesignPhase.CLARIFY)
                 .toList();
     }
@@ -436,14 +390,12 @@ public final class DesignSession implements SessionState {
 
     public boolean isWrappingUp() {
         return progress.step == DesignPhase.WRAP_UP
-                || (progress.step == DesignPhase.DEEP_DIVE
-                        && progress.current.isEmpty()
-                        && walkthrough.open().isEmpty());
+                || (progress.step == DesignPhase.DEEP_DIVE && progress.current.isEmpty());
     }
 
     /// Whether this session fixes the design of a finished interview.
     public boolean isRepair() {
-        return !first.drawing().isEmpty();
+        return progress.isRepair;
     }
 
     @Override

@@ -26,14 +26,16 @@ public final class EstimateSheet {
     /// Grades the candidate's estimates, as far as they can be evaluated.
     public List<EstimateGrader.Grade> grades() {
         return EstimateGrader.ofTexts(
-                session.interview(), session.scale(), EstimateReading.calculations(session, progress.estimates));
+                session.interview(),
+                session.scale(),
+                EstimateReading.calculations(session.interview(), progress.estimates));
     }
 
     /// The steps in an estimate's field, as they're graded.
     ///
     /// @param names the results of earlier estimates
     public List<CalculationStep> steps(Estimate estimate, Map<String, Quantity> names) {
-        return EstimateReading.in(session, progress.estimates.getOrDefault(estimate.id(), ""), estimate, names)
+        return EstimateReading.of(progress.estimates.getOrDefault(estimate.id(), ""), estimate, names)
                 .steps(names);
     }
 
@@ -41,7 +43,7 @@ public final class EstimateSheet {
         return RequiredEstimates.of(
                 session.interview(),
                 session.scale(),
-                EstimateReading.calculations(session, texts),
+                EstimateReading.calculations(session.interview(), texts),
                 session.needsGroundwork());
     }
 
@@ -49,16 +51,9 @@ public final class EstimateSheet {
         return groundwork(countedEstimates());
     }
 
-    /// Whether the candidate calculated enough before drawing for the design to count.
-    public boolean didGroundwork() {
-        return session.isRepair()
-                || session.rules().takesNotes()
-                || groundwork().isDone();
-    }
-
     /// Whether a simulation has shown the load, so that an estimate would come too late.
     public boolean areEstimatesFrozen() {
-        return session.rules().takesNotes() && progress.frozen.isPresent();
+        return progress.frozen.isPresent();
     }
 
     public Map<String, String> countedEstimates() {

@@ -49,22 +49,18 @@ class DesignRepliesTest {
 
     @Test
     void aCheckOfAnOverloadedDrawingNamesThePart() {
-        Candidate candidate =
-                new Candidate("url-shortener").conversing().prepares().draws(SMALL);
+        Candidate candidate = new Candidate("url-shortener").prepares().draws(SMALL);
         assertThat(candidate.talks("I'd put the links in one table.")).startsWith("Okay.");
         assertThat(candidate.talks("Do you see anything wrong?")).contains("is the bottleneck. What would you change?");
     }
 
     @Test
-    void afterAFailedFaultTheFixIsAHintExceptInOlderInterviews() {
+    void afterAFailedFaultTheFixIsAHint() {
         var failure = new SimulationOutcome(1, 100, 0.5, 9, 99, "db", 200, Map.of(), List.of(), List.of(), 1, 0);
         var run = new DesignEvent.Run("billing-run", failure, "", Map.of());
         String fix = "workers of their own";
-        assertThat(withReference(new Candidate("payment-processing")).does(run).heard())
-                .contains(fix);
 
-        Candidate candidate =
-                withReference(new Candidate("payment-processing").conversing()).does(run);
+        Candidate candidate = withReference(new Candidate("payment-processing")).does(run);
         assertThat(candidate.heard()).contains("what would you change?").doesNotContain(fix);
         assertThat(candidate.talks("I'm stuck.")).isEqualTo("Would you like a hint?");
         assertThat(candidate.talks("Yes, please.")).contains(fix);
@@ -76,7 +72,7 @@ class DesignRepliesTest {
     @Test
     @Tag("long")
     void theFirstNudgeIsFreeAndTheReaderCountsAgain() {
-        Candidate candidate = withReference(new Candidate("url-shortener").conversing());
+        Candidate candidate = withReference(new Candidate("url-shortener"));
         int unaided = candidate.ends().points();
 
         assertThat(DesignScorecard.of(
@@ -92,11 +88,8 @@ class DesignRepliesTest {
 
     @Test
     void aModelSeesNoLaterFaultAndNoLaterAnswer() {
-        DesignSession now = new Candidate("url-shortener")
-                .conversing()
-                .prepares()
-                .draws(SMALL)
-                .now();
+        DesignSession now =
+                new Candidate("url-shortener").prepares().draws(SMALL).now();
         String request = DesignTurns.request(now, "Hello").text();
         assertThat(now.interview().deepDives())
                 .allSatisfy(dive -> assertThat(request).doesNotContain(dive.strong()))
@@ -106,8 +99,7 @@ class DesignRepliesTest {
 
     @Test
     void eachDeepDiveGetsAnotherFollowUp() {
-        Candidate candidate =
-                withReference(new Candidate("news-feed").conversing()).goes(DesignPhase.DEEP_DIVE);
+        Candidate candidate = withReference(new Candidate("news-feed")).goes(DesignPhase.DEEP_DIVE);
         List<String> questions = new ArrayList<>();
         for (String dive : List.of("dead-cache", "celebrity", "growth", "retries")) {
             candidate.does(failed(dive));
@@ -124,8 +116,7 @@ class DesignRepliesTest {
 
     @Test
     void whoeverProposesAMergeAtReadTimeLearnsHowToDrawItForFree() {
-        Candidate candidate =
-                withReference(new Candidate("news-feed").conversing()).does(failed("celebrity"));
+        Candidate candidate = withReference(new Candidate("news-feed")).does(failed("celebrity"));
         var replies = new DesignReplies(candidate.now(), Duration.ofMinutes(20), Optional.empty());
         assertThat(List.of(
                         "skip fan-out above 100k followers and merge at read time",
@@ -148,7 +139,7 @@ class DesignRepliesTest {
       posts: {kind: database, machines: 6}
     """;
         String merges = pushes.replace("[timelines, posts", "[timelines, stars, posts") + "  stars: {kind: memory}\n";
-        Candidate candidate = new Candidate("news-feed", "").conversing().prepares();
+        Candidate candidate = new Candidate("news-feed", "").prepares();
         assertThat(candidate.draws(pushes).runs("celebrity", Map.of()).heard()).contains("What went wrong");
         assertThat(candidate.draws(merges).runs("celebrity", Map.of()).heard()).startsWith("It held.");
     }
@@ -161,8 +152,7 @@ class DesignRepliesTest {
     }
 
     private static boolean isReminded(String drawing) {
-        Candidate candidate =
-                new Candidate("url-shortener").conversing().prepares().draws(drawing);
+        Candidate candidate = new Candidate("url-shortener").prepares().draws(drawing);
         candidate.does(new DesignEvent.Note("POST /links", "")).goes(DesignPhase.DEEP_DIVE);
         return candidate.now().lines().stream().anyMatch(line -> line.words().contains("haven't covered both"));
     }

@@ -14,7 +14,7 @@ class EstimateFollowUpTest {
     private static final String LOAD = "18B requests a day over 86,400 is 208k/s, times 3 is 625k requests a second.";
 
     private final Candidate candidate =
-            new Candidate("news-feed", "people=600000000 feeds=30").conversing().goes(DesignPhase.ESTIMATE);
+            new Candidate("news-feed", "people=600000000 feeds=30").goes(DesignPhase.ESTIMATE);
 
     @Test
     void aLateChoiceKeepsTheEarlierCalculation() {
@@ -22,7 +22,7 @@ class EstimateFollowUpTest {
         assertThat(candidate.dictates(LOAD)).endsWith("I still need “Storage for 5 years.”");
         assertThat(candidate.dictates("220 TB before replication.")).startsWith("I have 220 TB for “Storage");
         assertThat(candidate.now().sheet().estimates().get("storage")).contains("120 GB");
-        assertThat(candidate.now().sheet().didGroundwork()).isTrue();
+        assertThat(candidate.now().sheet().groundwork().isDone()).isTrue();
     }
 
     @ParameterizedTest

@@ -39,7 +39,7 @@ class ObservationsTest {
             "100 million clicks a day over 86,400 is about 1,150 a second, times 10 is 11,500 a second.";
 
     private static Candidate clicks() {
-        return new Candidate("ad-clicks").conversing();
+        return new Candidate("ad-clicks");
     }
 
     private static String note(String about, String value, String quote) {
@@ -142,8 +142,7 @@ class ObservationsTest {
 
     @Test
     void aPredictionInWordsFreezesWithItsRun() {
-        Candidate candidate =
-                new Candidate("url-shortener").conversing().draws(SOUND).goes(DesignPhase.DEEP_DIVE);
+        Candidate candidate = new Candidate("url-shortener").draws(SOUND).goes(DesignPhase.DEEP_DIVE);
         DeepDiveQuestion dive = candidate.now().current().orElseThrow();
         assertThat(candidate.talks("I'd expect 5% to fail, and a p99 of 40 ms."))
                 .endsWith("Shall I run it?");
@@ -158,7 +157,7 @@ class ObservationsTest {
 
     @Test
     void anInvariantThatWasExplainedEarlyIsNotAsked() {
-        Candidate candidate = new Candidate("url-shortener").conversing().draws(SOUND);
+        Candidate candidate = new Candidate("url-shortener").draws(SOUND);
         Invariant first = candidate.now().invariants().getFirst();
         candidate.isHeard("Codes come from a counter.", note(first.topic(), "A counter", "from a counter"));
         assertThat(candidate.goes(DesignPhase.WRAP_UP).now().openInvariant()).isNotEqualTo(Optional.of(first));
@@ -173,9 +172,8 @@ class ObservationsTest {
     }
 
     private static Candidate askedForASize() {
-        Candidate candidate = new Candidate("booking-system")
-                .conversing()
-                .draws(Board.of("API > Postgres").text());
+        Candidate candidate =
+                new Candidate("booking-system").draws(Board.of("API > Postgres").text());
         return candidate.does(candidate.now().review().begin(DesignEvent.Trial.PEAK));
     }
 
@@ -216,8 +214,7 @@ class ObservationsTest {
 
     @Test
     void aPredictionWhoseNumberWasNotSaidIsShownBeforeTheRun() {
-        Candidate candidate =
-                new Candidate("url-shortener").conversing().draws(SOUND).goes(DesignPhase.DEEP_DIVE);
+        Candidate candidate = new Candidate("url-shortener").draws(SOUND).goes(DesignPhase.DEEP_DIVE);
         DeepDiveQuestion dive = candidate.now().current().orElseThrow();
 
         TurnResult turn = candidate.movesOn(
@@ -233,8 +230,7 @@ class ObservationsTest {
     @ParameterizedTest
     @ValueSource(strings = {"under 500 ms", "<500 ms", "100-500 ms"})
     void aBoundOrARangeIsNoPredictionOfATime(String value) {
-        Candidate candidate =
-                new Candidate("url-shortener").conversing().draws(SOUND).goes(DesignPhase.DEEP_DIVE);
+        Candidate candidate = new Candidate("url-shortener").draws(SOUND).goes(DesignPhase.DEEP_DIVE);
         DeepDiveQuestion dive = candidate.now().current().orElseThrow();
 
         candidate.movesOn(
@@ -248,8 +244,7 @@ class ObservationsTest {
 
     @Test
     void askingToEndOpensNoFurtherQuestion() {
-        Candidate candidate =
-                new Candidate("url-shortener").conversing().draws(SOUND).goes(DesignPhase.DEEP_DIVE);
+        Candidate candidate = new Candidate("url-shortener").draws(SOUND).goes(DesignPhase.DEEP_DIVE);
 
         assertThat(candidate.movesOn("Next one, please.", "").heard().all(Observation.MoveOn.class))
                 .hasSize(1);
@@ -263,9 +258,8 @@ class ObservationsTest {
 
     @Test
     void aSizeIsOnlyTakenIfNoLaterNumberCouldBeMeant() {
-        Candidate candidate = new Candidate("url-shortener")
-                .conversing()
-                .draws(Board.of("API > DB").text());
+        Candidate candidate =
+                new Candidate("url-shortener").draws(Board.of("API > DB").text());
         candidate.does(candidate.now().review().begin(DesignEvent.Trial.PEAK));
 
         assertThat(candidate.talks("With 5% misses, that's six machines flat out. I'd run 24."))
@@ -284,8 +278,7 @@ class ObservationsTest {
 
     @Test
     void aSpokenPredictionIsSaidBackBecauseItMayBeMisheard() {
-        Candidate candidate =
-                new Candidate("url-shortener").conversing().draws(SOUND).goes(DesignPhase.DEEP_DIVE);
+        Candidate candidate = new Candidate("url-shortener").draws(SOUND).goes(DesignPhase.DEEP_DIVE);
         Turn heard = DesignTurns.request(candidate.now(), "15% fail.")
                 .check("{\"say\": \"\", \"heard\": [%s]}"
                         .formatted(note("prediction errors", "15%", "15% fail").replace('\'', '"')))

@@ -67,7 +67,6 @@ class SpokenEstimatesTest {
         assertThat(read(estimate, calculation)).as(calculation).isEqualTo(result);
         if (row.size() > 4) {
             DesignSession now = new Candidate(design, NUMBERS.getOrDefault(design, ""))
-                    .conversing()
                     .estimates(id, text)
                     .now();
             assertThat(now.sheet().groundwork().derived().contains(id))
@@ -106,21 +105,9 @@ class SpokenEstimatesTest {
     @Test
     void everyFormulaOfOursStillCountsWhereWordsAreRead() {
         for (DesignInterview interview : Candidate.ALL.interviews().values()) {
-            RequiredEstimates work = new Candidate(interview, "")
-                    .conversing()
-                    .prepares()
-                    .now()
-                    .sheet()
-                    .groundwork();
+            RequiredEstimates work =
+                    new Candidate(interview, "").prepares().now().sheet().groundwork();
             assertThat(work.counted()).as(interview.slug().text()).allMatch(work::earns);
         }
-    }
-
-    @Test
-    void anOlderInterviewStillSkipsExabytes() {
-        DesignSession now = new Candidate("payment-processing", "")
-                .estimates("storage", "50 EB")
-                .now();
-        assertThat(now.sheet().grades().getLast().written().orElseThrow()).hasToString("50 TB");
     }
 }

@@ -17,7 +17,7 @@ class EstimateReadingTest {
     private static final String DESIGN = "payment-processing";
     private static final String RATE = "10M a day over ~100k seconds is 100/s, times 5 is about 500 TPS";
 
-    private final Candidate candidate = new Candidate(DESIGN, "").conversing().goes(DesignPhase.ESTIMATE);
+    private final Candidate candidate = new Candidate(DESIGN, "").goes(DesignPhase.ESTIMATE);
 
     private static String read(String id, String text) {
         Estimate estimate = Candidate.interview(DESIGN).estimates().stream()
@@ -179,9 +179,7 @@ class EstimateReadingTest {
     }
 
     @Test
-    void onlyNewInterviewsReadWordsInAField() {
+    void wordsInAFieldAreRead() {
         assertThat(candidate.estimates("charges", RATE).ends().points()).isEqualTo(1);
-        assertThat(new Candidate(DESIGN, "").estimates("charges", RATE).ends().points())
-                .isZero();
     }
 }

@@ -19,7 +19,7 @@ class DesignWeaknessesTest {
               links: {kind: database, machines: 2}
             """;
 
-    private final Candidate candidate = new Candidate("url-shortener", "links=200000 budget=5500").conversing();
+    private final Candidate candidate = new Candidate("url-shortener", "links=200000 budget=5500");
 
     private List<Weakness> weaknesses() {
         return new DesignWeaknesses(candidate.now(), 0).all(Duration.ofMinutes(45));
@@ -64,7 +64,6 @@ class DesignWeaknessesTest {
     @Test
     void aSkippedPredictionAndAWrongOneGetDifferentAdvice() {
         var other = new Candidate("url-shortener", "links=200000 budget=5500")
-                .conversing()
                 .prepares()
                 .draws(PLAIN);
         other.now()

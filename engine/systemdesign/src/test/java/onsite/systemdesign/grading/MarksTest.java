@@ -120,7 +120,7 @@ public class MarksTest {
     @Test
     void aChatHasToDeliver() throws IOException {
         assertThat(marks("chat-system", file("chat-without-delivery")).headline())
-                .containsExactly("Nobody receives a message.");
+                .containsExactly("As Onsite read your drawing, nobody receives a message.");
     }
 
     @Test
@@ -174,16 +174,17 @@ public class MarksTest {
     }
 
     @Test
-    void questionsAndEstimatesAfterTheDrawingEarnNothing() {
+    void questionsAndEstimatesAfterTheFirstSimulationEarnNothing() {
         DesignScorecard marks = new Candidate("url-shortener")
                 .estimates("requests", "7000")
                 .estimates("codes", "3M * 1825")
                 .draws(PLAIN.formatted("db", 3))
+                .runs("", Map.of())
                 .prepares()
                 .ends();
         assertThat(marks.points(Topic.QUESTIONS)).isZero();
         assertThat(marks.points(Topic.ESTIMATES)).isEqualTo(2);
-        assertThat(marks.rows().get(1).measured()).contains("3M × 500 B × 1,825 = 2.74 TB");
+        assertThat(marks.rows().get(1).measured()).isEqualTo("You didn't estimate “Storage for 5 years”.");
     }
 
     @Test
@@ -216,7 +217,8 @@ public class MarksTest {
 
     @Test
     void workThatPilesUpInTheBackgroundIsntDone() {
-        String design = PLAIN.formatted("db, {to: slow, wait: false}", 3) + "  slow: {kind: worker, machines: 1}";
+        String design =
+                PLAIN.formatted("db, {to: slow, wait: false, for: click}", 3) + "  slow: {kind: worker, machines: 1}";
         assertThat(new Candidate("url-shortener")
                         .prepares()
                         .draws(design)

@@ -69,8 +69,7 @@ class DataFlowTest {
 
     @Test
     void aStoreThatNothingWritesToEarnsNoPointsForTheDesign() {
-        Candidate candidate =
-                new Candidate("cloud-drive").conversing().prepares().draws(UNWRITTEN);
+        Candidate candidate = new Candidate("cloud-drive").prepares().draws(UNWRITTEN);
         assertThat(problem(candidate)).contains("Requests read from Postgres async replica, but nothing writes to it.");
         assertThat(candidate.now().review().questions())
                 .extracting(OpenQuestion::ask)
@@ -81,12 +80,10 @@ class DataFlowTest {
     @Test
     void aReplicaNeedsASourceOfItsOwnProductAndGetsAQuestionAboutItsLag() {
         Map<String, String> source = Map.of("Postgres async replica", "InfluxDB metadata");
-        Candidate other =
-                new Candidate("cloud-drive").conversing().draws(UNWRITTEN).reviews(Trial.PEAK, source);
+        Candidate other = new Candidate("cloud-drive").draws(UNWRITTEN).reviews(Trial.PEAK, source);
         assertThat(problem(other).orElseThrow()).contains("can't be a replica of InfluxDB metadata");
 
         Candidate same = new Candidate("cloud-drive")
-                .conversing()
                 .draws(UNWRITTEN.replace("influxdb", "postgres"))
                 .reviews(Trial.PEAK, source);
         assertThat(problem(same)).isEmpty();
@@ -96,7 +93,6 @@ class DataFlowTest {
     @Test
     void callingTheMainStoreGivenDoesNotGetTheWritesThere() {
         Candidate candidate = new Candidate("url-shortener")
-                .conversing()
                 .draws(Board.of("API > Links DB", "API > Reads DB").text())
                 .says("The API saves to the Links DB, and clicks come from the Reads DB.")
                 .isTraced("""
@@ -108,7 +104,6 @@ class DataFlowTest {
     @Test
     void replicationInTheBackgroundGetsTheWritesThere() {
         Candidate candidate = new Candidate("url-shortener")
-                .conversing()
                 .draws(Board.of("API > Links DB", "API > Reads DB").text())
                 .says("The Links DB replicates to the Reads DB.")
                 .isTraced("""
@@ -122,7 +117,6 @@ class DataFlowTest {
     @CsvSource({"true, true", "false, false", "nothing, false"})
     void onlyWhatIsStoredBeforeTheAnswerCounts(String answer, boolean works) {
         Candidate candidate = new Candidate("url-shortener")
-                .conversing()
                 .draws(Board.of("API > Kafka > Writer workers > DB", "API > DB")
                         .setting("API", "DB", "for", "click")
                         .text())
@@ -133,7 +127,6 @@ class DataFlowTest {
     @Test
     void aCopyInAServersMemoryServesRequestsWithoutLoadingItsSource() {
         Candidate candidate = new Candidate("search-engine")
-                .conversing()
                 .draws(Board.of("Suggest API", "Logs bucket > Builder workers > Suggest API")
                         .text())
                 .says("A job builds the prefixes from the logs, and the API keeps them in memory.")
@@ -155,7 +148,6 @@ class DataFlowTest {
     @CsvSource({"5, true", "86400, false"})
     void aJobOnlyGetsAWriteThroughIfItRunsOftenEnough(int seconds, boolean isInTime) {
         Candidate candidate = new Candidate("search-engine")
-                .conversing()
                 .draws(Board.of("API > Catalog DB > Job > Search index", "API > Search index")
                         .text())
                 .says("The job reads the catalog now and then.")
@@ -171,7 +163,6 @@ class DataFlowTest {
     @Test
     void aLaterWriteOnTheSameArrowDoesNotUndoTheWaitForTheFirst() {
         Candidate candidate = new Candidate("url-shortener")
-                .conversing()
                 .draws(Board.of("API > DB").text())
                 .says("I reserve the code first, and mark it as scanned afterward.")
                 .isTraced("""
@@ -184,7 +175,6 @@ class DataFlowTest {
     @Test
     void aFallbackToAnEarlierPartDoesNotCutTheRouteShort() {
         Candidate candidate = new Candidate("chat-system")
-                .conversing()
                 .draws(Board.of("LB > Chat service > DB", "LB > WS gateway > Chat service > Kafka > Workers > Redis")
                         .text())
                 .says("Without Redis, the workers tell every gateway.")
@@ -202,7 +192,6 @@ class DataFlowTest {
     @Test
     void checkingAReplicaDoesNotReserveABooking() {
         Candidate candidate = new Candidate("booking-system")
-                .conversing()
                 .draws(Board.of(
                                 "API > Read replicas",
                                 "API > Stripe",

@@ -59,18 +59,12 @@ class DrawingConventionsTest {
     }
 
     @Test
-    void earlierInterviewsKeepTheirLiteralReading() {
-        String drawing = text(PULLED.formatted("kind: worker, machines: 2"));
-        DesignSession earlier =
-                new Candidate("payment-processing").insists().draws(drawing).now();
-        DesignSession current = new Candidate("payment-processing")
-                .conversing()
-                .insists()
-                .draws(drawing)
+    void anInterviewReadsItsDrawingByTheConventions() {
+        DesignSession session = new Candidate("payment-processing")
+                .draws(text(PULLED.formatted("kind: worker, machines: 2")))
                 .now();
 
-        assertThat(earlier.design().drawn((_, _) -> {}).orElseThrow().broken()).isPresent();
-        assertThat(current.design().drawn((_, _) -> {}).orElseThrow().broken()).isEmpty();
+        assertThat(session.design().drawn((_, _) -> {}).orElseThrow().broken()).isEmpty();
     }
 
     @ParameterizedTest

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import onsite.interviewer.Move;
 import onsite.interviewer.Reply;
 import onsite.rubrics.Answer;
@@ -12,7 +11,6 @@ import onsite.rubrics.Exchange;
 import onsite.systemdesign.Candidate;
 import onsite.systemdesign.DesignInterview;
 import onsite.systemdesign.DesignNotes;
-import onsite.systemdesign.compat.MatchedMessage;
 import onsite.systemdesign.conversation.DesignTurns;
 import onsite.systemdesign.grading.DesignAnswers;
 import org.junit.jupiter.api.Test;
@@ -38,25 +36,18 @@ class DesignDiscussionTest {
     }
 
     @Test
-    void noMenuFollowedAMenuInAnOlderInterview() {
-        var unclear = Candidate.matched("Peak?", Optional.of(MatchedMessage.Purpose.ASK), List.of("peak"), "");
-        assertThat(candidate.does(unclear).heard()).isEqualTo("Do you mean this?");
-        assertThat(candidate.does(unclear).heard())
-                .isEqualTo("I'm not sure what you're asking. Tell me what you'd assume, and go on.");
-    }
-
-    @Test
-    void anOlderMessageGetsNoQuestionThatNobodyAsked() {
-        var old = Candidate.matched(BLOCKS, Optional.empty(), List.of(), "");
-        assertThat(draws().goes(DesignPhase.DEEP_DIVE).does(old).heard()).isEqualTo("Noted. Go on.");
-    }
-
-    @Test
-    void withoutADeepDiveTheTwoFaultsAreBlankAnswers() {
+    void withoutADeepDiveEveryQuestionIsABlankAnswer() {
         assertThat(answers())
                 .allMatch(Answer::isBlank)
                 .extracting(Answer::title)
-                .containsExactly("API", "Tables and keys", "Deep dive: dead cache", "Deep dive: hot link");
+                .containsExactly(
+                        "API",
+                        "Tables and keys",
+                        "Deep dive: dead cache",
+                        "Deep dive: hot link",
+                        "Deep dive: growth",
+                        "Deep dive: collisions",
+                        "No code leads to the wrong link");
     }
 
     @Test
@@ -83,8 +74,8 @@ class DesignDiscussionTest {
                         "Take one request. What should happen to it, step by step?", "So I added replicas."));
         assertThat(dive.context())
                 .contains("200,000 new links a day", "Simulated: It held.", "changed it to", "machines: 5");
-        assertThat(answers().getLast().title()).isEqualTo("Deep dive: hot link");
-        assertThat(answers().getLast().isBlank()).isTrue();
+        assertThat(answers().get(3).title()).isEqualTo("Deep dive: hot link");
+        assertThat(answers().get(3).isBlank()).isTrue();
     }
 
     @Test
@@ -100,7 +91,7 @@ class DesignDiscussionTest {
                 .draws(
                         "components: {web: {kind: service, machines: 2, calls: [db]}, db: {kind: database, machines: 2}}");
         candidate.goes(DesignPhase.DEEP_DIVE);
-        assertThat(answers().getLast().notes()).isEqualTo(DesignNotes.LOST_MACHINE);
+        assertThat(answers().get(2).notes()).isEqualTo(DesignNotes.LOST_MACHINE);
     }
 
     @Test

@@ -5,14 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.stream.Stream;
-import onsite.coach.session.TimedEvent;
 import onsite.interviewer.Move;
 import onsite.systemdesign.Candidate;
 import onsite.systemdesign.DeepDiveQuestion;
 import onsite.systemdesign.MetricFormat;
-import onsite.systemdesign.compat.MatchedMessage;
 import onsite.systemdesign.faults.SimulationOutcome;
 import onsite.systemdesign.grading.DesignScorecard;
 import onsite.systemdesign.grading.PredictionComparison;
@@ -42,69 +38,21 @@ class DesignSessionTest {
     }
 
     @Test
-    void aLoadThatIsFarOffGetsAnotherLook() {
-        candidate.estimates("requests", "3M / 86400 * 2").goes(DesignPhase.DESIGN);
-        assertThat(candidate.now().step()).isEqualTo(DesignPhase.ESTIMATE);
-        assertThat(candidate.heard()).isEqualTo("Before you draw: 69.4/s looks far too low to me. Take another look.");
-
-        candidate.estimates("requests", "1+1 = 6944/s").draws(DESIGN.formatted(6, 2));
-        assertThat(candidate.now().step()).isEqualTo(DesignPhase.ESTIMATE);
-        assertThat(candidate.heard()).contains("3 million new links a day", "twice the average");
-
-        candidate.estimates("requests", "~7k rps").goes(DesignPhase.DESIGN);
-        assertThat(candidate.heard())
-                .isEqualTo("Before you draw: I also need “Storage for 5 years” or “Codes used in 5 years”.");
-        candidate.estimates("codes", "3M * 365 * 5").goes(DesignPhase.DESIGN);
+    void aWrongLoadCostsItsPointButDoesntStopTheDrawing() {
+        candidate.estimates("requests", "70/s").goes(DesignPhase.DESIGN);
         assertThat(candidate.now().step()).isEqualTo(DesignPhase.DESIGN);
-        assertThat(candidate.ends().works()).isTrue();
-    }
 
-    @Test
-    void whoeverInsistsOnAWrongLoadMayDrawButItDoesntCount() {
-        candidate
-                .estimates("requests", "70/s")
-                .goes(DesignPhase.DESIGN)
-                .goes(DesignPhase.DESIGN)
-                .goes(DesignPhase.DESIGN);
-        assertThat(candidate.now().step()).isEqualTo(DesignPhase.DESIGN);
         DesignScorecard marks = candidate
                 .draws(DESIGN.formatted(6, 2))
+                .runs("", Map.of())
                 .estimates("requests", "7000/s")
                 .ends();
-        assertThat(marks.works()).isFalse();
-        assertThat(marks.rows().getFirst().measured())
+
+        assertThat(marks.works()).isTrue();
+        assertThat(marks.points(DesignScorecard.Topic.ESTIMATES)).isZero();
+        assertThat(marks.rows().get(1).measured())
                 .startsWith(
                         "Requests at peak: you wrote 70/s, which is far off.\n3M × 100 ÷ 86,400 × 2 + 3M ÷ 86,400 × 2 = 7,014/s");
-    }
-
-    @ParameterizedTest
-    @CsvSource({"70", "3500", "5000", "900000"})
-    void aGuessGetsNoHintAboutWhereTheAnswerIs(int guess) {
-        candidate.estimates("requests", guess + " * 1").goes(DesignPhase.DESIGN);
-        assertThat(candidate.now().lines()).hasSize(2);
-        assertThat(candidate.heard()).startsWith("Before you draw: How did you get");
-    }
-
-    @Test
-    void anInterviewerWhoNeverAskedForCalculationsAcceptsALoadThatIsClose() {
-        Stream<DesignEvent> events = Stream.of(
-                new DesignEvent.Begin(
-                        "", Optional.empty(), "links=3000000", "", false, List.of(), "", "", "", false, false, false),
-                new DesignEvent.Estimate("requests", "6000"),
-                new DesignEvent.Go(DesignPhase.DESIGN));
-        var now = new DesignSession(
-                candidate.now().interview(),
-                events.map(event -> new TimedEvent<>(event, Instant.EPOCH)).toList());
-        assertThat(now.step()).isEqualTo(DesignPhase.DESIGN);
-        assertThat(now.sheet().didGroundwork()).isTrue();
-    }
-
-    @Test
-    void aFollowUpQuestionComesOnce() {
-        var said = Candidate.matched(
-                "We add replicas.", Optional.of(MatchedMessage.Purpose.EXPLAIN), List.of(), "How many?");
-        assertThat(candidate.does(said).heard()).isEqualTo("How many?");
-        assertThat(candidate.does(said).heard()).isEqualTo("Noted. Go on.");
     }
 
     @Test

@@ -35,11 +35,7 @@ class FaultWordingTest {
             """;
 
     private static Candidate drawing(String text) {
-        return new Candidate("news-feed", "")
-                .conversing()
-                .prepares()
-                .draws(text)
-                .goes(DesignPhase.DEEP_DIVE);
+        return new Candidate("news-feed", "").prepares().draws(text).goes(DesignPhase.DEEP_DIVE);
     }
 
     @Test

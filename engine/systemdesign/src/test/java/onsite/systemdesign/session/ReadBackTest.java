@@ -66,7 +66,7 @@ class ReadBackTest {
     }
 
     private static Candidate drawing(Board board) {
-        return new Candidate("ad-clicks").conversing().prepares().draws(board.text());
+        return new Candidate("ad-clicks").prepares().draws(board.text());
     }
 
     private static List<String> stops(Candidate candidate, String request) {
@@ -127,8 +127,7 @@ class ReadBackTest {
                                 "Report service > ClickHouse")
                         .text()
                 + "notes:\n  clientArrows:\n    - {from: '@clients', to: Report service}\n";
-        Candidate candidate =
-                new Candidate("ad-clicks").conversing().draws(drawing).says(WORDS);
+        Candidate candidate = new Candidate("ad-clicks").draws(drawing).says(WORDS);
 
         assertThat(stops(candidate, "report")).containsExactly("Report service", "ClickHouse");
         assertThat(DesignAnswers.of(candidate.now()))
@@ -276,7 +275,6 @@ class ReadBackTest {
     @Test
     void aManagedServicesSpareCapacityIsAskedAboutBeforeItDecidesAFault() {
         Candidate candidate = new Candidate("video-streaming")
-                .conversing()
                 .prepares()
                 .draws(Board.of("CDN > Origin shield > S3", "CDN > Playback API > Cassandra")
                         .text())
@@ -313,7 +311,6 @@ class ReadBackTest {
     @ValueSource(strings = {"url-shortener", "payment-processing"})
     void aVagueDrawingWithEveryProposalConfirmedStaysBelowAYes(String slug) {
         Candidate candidate = new Candidate(slug)
-                .conversing()
                 .prepares()
                 .draws(Board.of(
                                 "Load balancer > Service > Cache",

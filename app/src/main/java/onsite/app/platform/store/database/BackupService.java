@@ -229,7 +229,7 @@ public final class BackupService {
     public void beforeUpdate(DataSource source, String version) {
         Path target = folder().resolve(Reason.UPDATE.prefix + version + ".db");
         // Another process may have migrated the database in the meantime, and kept a copy.
-        copy(source, target, null, copy -> MigrationRunner.version(copy).equals(Optional.of(version)));
+        copy(source, target, null, copy -> SchemaVersion.version(copy).equals(Optional.of(version)));
         prune(Reason.UPDATE, target);
     }
 

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 import onsite.app.platform.store.ColumnCodecs;
 import onsite.app.platform.store.DiskFullException;
@@ -14,6 +15,7 @@ import onsite.app.platform.store.StatementCache;
 import onsite.app.platform.store.Store;
 import onsite.app.platform.store.StoreException;
 import onsite.app.platform.store.export.ArchiveTable;
+import onsite.migrations.Migrations;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 import org.jdbi.v3.core.JdbiException;
@@ -25,10 +27,7 @@ import org.jspecify.annotations.Nullable;
 final class CorruptDatabaseSalvager {
     private static final List<String> TABLES = List.of("people", "entries", "submissions", "judgements", "drafts");
 
-    /// Since this version, the tables have had today's columns.
-    private static final int COLUMNS_SINCE = 212;
-
-    /// Flyway's table has this many columns. The second is the version.
+    /// Flyway's table has this many columns. The second is the version, and the fifth its SQL file or Java class.
     private static final int HISTORY_COLUMNS = 10;
 
     private final Handle to;
@@ -62,35 +61,43 @@ final class CorruptDatabaseSalvager {
     ///
     /// @param target doesn't exist yet
     /// @throws StoreException if its format is too old or too new
-    static DataLossReport copy(Path damaged, Path target) throws IOException {
-        Store.open(target).close();
+    static DataLossReport copy(Path damaged, Path target, Migrations migrations) throws IOException {
+        Store.open(target, migrations).close();
         try (Handle to =
                 ColumnCodecs.register(Jdbi.create("jdbc:sqlite:" + target)).open()) {
-            to.useTransaction(_ -> new CorruptDatabaseSalvager(to).fill(damaged));
-            return DataLossReport.of(damaged, to);
+            return DataLossReport.of(
+                    damaged, to.inTransaction(_ -> new CorruptDatabaseSalvager(to).fill(damaged, migrations)));
         } catch (JdbiException e) {
             throw DiskFullException.caused(e) ? new DiskFullException(target, e) : e;
         }
     }
 
-    private void fill(Path damaged) throws IOException {
+    /// @return the rows of the damaged file that were rescued. A conversion adds and removes rows, which doesn't count.
+    private Set<DataLossReport.Key> fill(Path damaged, Migrations migrations) throws IOException {
         try (var pages = new SqlitePageScanner(damaged);
                 statements) {
             pages.each(this::add);
         }
         NewerVersionCheck.refuse(damaged, String.valueOf(version));
-        ArchiveTable.ALL.forEach(this::dropUnreadable);
-        to.execute("delete from judgements where submission not in (select id from submissions)");
+
         to.execute("insert or ignore into people select person, 'person ' || person, 0 from (select"
                 + " person from entries union select person from submissions union select"
                 + " person from drafts)");
+        Set<DataLossReport.Key> rescued = DataLossReport.keys(to);
+        migrations.convertRescued(to.getConnection(), version);
+        Set<DataLossReport.Key> dropped = DataLossReport.keys(to);
+        ArchiveTable.ALL.forEach(this::dropUnreadable);
+        to.execute("delete from judgements where submission not in (select id from submissions)");
+        dropped.removeAll(DataLossReport.keys(to));
+        rescued.removeAll(dropped);
         boolean noEntries =
                 to.select("select 1 from entries limit 1").mapToMap().list().isEmpty();
-        if (0 < version && version < COLUMNS_SINCE && noEntries) {
+        if (0 < version && !Migrations.hasJournal(version) && noEntries) {
             throw new StoreException(damaged
                     + " is damaged, and its format is too old to recover. Move it to another"
                     + " folder, then restore a backup or import an export.");
         }
+        return rescued;
     }
 
     private void add(SqlitePageScanner.Row row) {
@@ -98,7 +105,7 @@ final class CorruptDatabaseSalvager {
         if (values.size() == HISTORY_COLUMNS
                 && values.get(1) instanceof String number
                 && number.matches("\\d{1,6}")
-                && String.valueOf(values.get(4)).startsWith("V" + number + "__")) {
+                && String.valueOf(values.get(4)).matches("V" + number + "__.*|.*\\.Format" + number)) {
             version = Math.max(version, Integer.parseInt(number));
         }
         tables.forEach((table, columns) -> {

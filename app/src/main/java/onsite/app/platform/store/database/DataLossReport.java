@@ -6,10 +6,12 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jdbi.v3.core.Handle;
 
 /// The rows of a damaged database that its recovered copy lacks. A table and its indexes are on different pages, so an
@@ -17,7 +19,7 @@ import org.jdbi.v3.core.Handle;
 ///
 /// @param lost one line for each row, such as `the verdict on submission 01m8…`
 /// @param complete false if the damage also hides what was there, so that more may be lost
-/// @param rescued the number of rows in the copy
+/// @param rescued the number of its rows that the copy has
 public record DataLossReport(List<String> lost, boolean complete, int rescued) {
     /// @param key SQL for a row's identifier
     /// @param line SQL for its description
@@ -46,23 +48,31 @@ public record DataLossReport(List<String> lost, boolean complete, int rescued) {
         lost = List.copyOf(lost);
     }
 
-    static DataLossReport of(Path damaged, Handle recovered) {
+    /// Identifies a row.
+    record Key(String table, String key) {}
+
+    /// All rows of an intact database. The result is mutable.
+    static Set<Key> keys(Handle database) {
+        Set<Key> keys = new HashSet<>();
+        for (Source source : SOURCES) {
+            database.createQuery("select " + source.key() + " from " + source.table())
+                    .mapTo(String.class)
+                    .forEach(key -> keys.add(new Key(source.table(), key)));
+        }
+        return keys;
+    }
+
+    static DataLossReport of(Path damaged, Set<Key> rescued) {
         List<String> lost = new ArrayList<>();
         boolean complete = true;
-        int rescued = 0;
         for (Source source : SOURCES) {
             Map<String, String> had = new LinkedHashMap<>();
             complete &= read(damaged, source, "indexed by " + source.index(), had)
                     || read(damaged, source, "not indexed", had);
-            List<String> keys = recovered
-                    .createQuery("select " + source.key() + " from " + source.table())
-                    .mapTo(String.class)
-                    .list();
-            keys.forEach(had::remove);
+            had.keySet().removeIf(key -> rescued.contains(new Key(source.table(), key)));
             lost.addAll(had.values());
-            rescued += keys.size();
         }
-        return new DataLossReport(lost, complete, rescued);
+        return new DataLossReport(lost, complete, rescued.size());
     }
 
     /// Collects rows until SQLite hits the damage.

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.function.Function;
 import javax.sql.DataSource;
 import onsite.app.platform.store.WriteScope;
+import onsite.migrations.Migrations;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 
@@ -16,7 +17,7 @@ public sealed interface DatabaseDialect permits SqliteBackend, PostgreSqlBackend
     HikariConfig config();
 
     /// Creates or updates the tables.
-    void migrate(DataSource source);
+    void migrate(DataSource source, Migrations migrations);
 
     /// Runs queries on one consistent snapshot, without blocking writers.
     <T> T snapshot(Jdbi jdbi, Function<Handle, T> queries);

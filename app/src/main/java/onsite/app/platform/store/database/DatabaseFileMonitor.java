@@ -108,7 +108,7 @@ public final class DatabaseFileMonitor implements AutoCloseable {
 
     /// @throws StoreUnusableException if a newer Onsite has migrated the tables in the meantime
     public synchronized void checkVersion() {
-        MigrationRunner.version(watching).ifPresent(version -> NewerVersionCheck.refuse(file, version));
+        SchemaVersion.version(watching).ifPresent(version -> NewerVersionCheck.refuse(file, version));
     }
 
     private Optional<StoreUnusableException> loss() {

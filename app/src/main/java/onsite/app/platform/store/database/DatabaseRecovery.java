@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import onsite.app.platform.store.DiskFullException;
 import onsite.app.platform.store.StoreException;
+import onsite.migrations.Migrations;
 
 /// Replaces a damaged database with a new one that has everything that can still be read.
 ///
@@ -21,14 +22,14 @@ public record DatabaseRecovery(DataLossReport losses, Path damaged, Path list) {
     ///
     /// @return empty if it isn't damaged
     /// @throws StoreException if it can't be recovered, which leaves it as it is
-    public static Optional<DatabaseRecovery> run(Path database, ZonedDateTime now) {
+    public static Optional<DatabaseRecovery> run(Path database, Migrations migrations, ZonedDateTime now) {
         if (!Files.exists(database) || SqliteBackend.isIntact(database)) {
             return Optional.empty();
         }
         Path fresh = Path.of(database + ".recovered-" + ProcessHandle.current().pid());
         try {
             List<Long> before = changes(database);
-            DataLossReport losses = CorruptDatabaseSalvager.copy(database, fresh);
+            DataLossReport losses = CorruptDatabaseSalvager.copy(database, fresh, migrations);
             Path damaged = new BackupService(database).damaged(now);
             Path list = Files.write(Path.of(damaged + ".lost.txt"), losses.lost());
             if (!changes(database).equals(before)) {

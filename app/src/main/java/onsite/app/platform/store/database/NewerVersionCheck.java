@@ -8,6 +8,7 @@ import onsite.app.platform.store.JournalEntryKind;
 import onsite.app.platform.store.JournalSchema;
 import onsite.app.platform.store.StoreUnusableException;
 import onsite.app.platform.text.DisplaySanitizer;
+import onsite.migrations.Migrations;
 import org.jdbi.v3.core.Handle;
 
 /// Detects a database written by a newer Onsite. This version would hide the data it doesn't understand, leave it out
@@ -22,9 +23,8 @@ final class NewerVersionCheck {
 
     /// @throws StoreUnusableException if the tables are newer than ours
     static void refuse(Path database, String version) {
-        if (new BigDecimal(version).compareTo(new BigDecimal(MigrationRunner.NEWEST)) > 0) {
-            throw StoreUnusableException.newer(
-                    database, "its format is " + version + ", not " + MigrationRunner.NEWEST);
+        if (new BigDecimal(version).compareTo(new BigDecimal(Migrations.NEWEST)) > 0) {
+            throw StoreUnusableException.newer(database, "its format is " + version + ", not " + Migrations.NEWEST);
         }
     }
 

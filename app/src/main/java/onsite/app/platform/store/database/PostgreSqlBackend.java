@@ -19,6 +19,7 @@ import onsite.app.platform.store.GroupScope;
 import onsite.app.platform.store.PersonId;
 import onsite.app.platform.store.StoreException;
 import onsite.app.platform.store.WriteScope;
+import onsite.migrations.Migrations;
 import org.flywaydb.core.api.FlywayException;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
@@ -75,13 +76,13 @@ public record PostgreSqlBackend(DatabaseUrl url, boolean migrates) implements Da
     }
 
     @Override
-    public void migrate(DataSource source) {
-        Optional<String> version = MigrationRunner.knownVersion(source, place());
-        if (migrates && version.isPresent() && !version.get().equals(MigrationRunner.NEWEST)) {
-            migrateAlone(source);
+    public void migrate(DataSource source, Migrations migrations) {
+        Optional<String> version = SchemaVersion.knownVersion(source, place());
+        if (migrates && version.isPresent() && !version.get().equals(Migrations.NEWEST)) {
+            migrateAlone(source, migrations);
         } else if (migrates) {
-            MigrationRunner.postgreSql(source).migrate();
-        } else if (version.filter(MigrationRunner.NEWEST::equals).isEmpty()) {
+            migrations.postgreSql(source).migrate();
+        } else if (version.filter(Migrations.NEWEST::equals).isEmpty()) {
             throw new StoreException("The database "
                     + url
                     + " has no tables of this version of Onsite that this user"
@@ -90,13 +91,13 @@ public record PostgreSqlBackend(DatabaseUrl url, boolean migrates) implements Da
     }
 
     /// Waits for the writes of older servers and workers, and blocks new ones until they can see the new version.
-    private static void migrateAlone(DataSource source) {
+    private static void migrateAlone(DataSource source, Migrations migrations) {
         try (Connection connection = source.getConnection();
                 Statement statement = connection.createStatement()) {
             connection.setAutoCommit(false);
             statement.execute("select set_config('idle_in_transaction_session_timeout', '0', true),"
                     + " pg_advisory_xact_lock(" + GROUP_KEY + ")");
-            MigrationRunner.postgreSql(source).migrate();
+            migrations.postgreSql(source).migrate();
             connection.rollback();
         } catch (SQLException e) {
             throw new FlywayException("The database can't be locked.", e);
@@ -143,7 +144,7 @@ public record PostgreSqlBackend(DatabaseUrl url, boolean migrates) implements Da
                 Statement statement = executing.get();
                 var _ = statement.getMoreResults();
                 ResultSet row = statement.getResultSet();
-                return row.next() ? row.getString(1) : MigrationRunner.NEWEST;
+                return row.next() ? row.getString(1) : Migrations.NEWEST;
             }
         });
         NewerVersionCheck.refuse(place(), version);

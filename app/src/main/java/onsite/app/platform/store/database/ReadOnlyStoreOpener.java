@@ -11,6 +11,7 @@ import onsite.app.platform.store.DiskFullException;
 import onsite.app.platform.store.Store;
 import onsite.app.platform.store.StoreException;
 import onsite.app.platform.store.TemporaryFiles;
+import onsite.migrations.Migrations;
 
 /// Opens a database, such as a backup, for reading. If it's damaged or has an older format, the store is a temporary
 /// copy.
@@ -26,16 +27,16 @@ public final class ReadOnlyStoreOpener implements AutoCloseable {
     }
 
     /// The database of a data folder, which this creates or migrates as [Store#open(Path)] does.
-    public static ReadOnlyStoreOpener ofDatabase(Path file) {
+    public static ReadOnlyStoreOpener ofDatabase(Path file, Migrations migrations) {
         return !Files.exists(file) || SqliteBackend.isIntact(file)
-                ? new ReadOnlyStoreOpener(Store.open(file), Optional.empty(), Optional.empty())
-                : ofBackup(file);
+                ? new ReadOnlyStoreOpener(Store.open(file, migrations), Optional.empty(), Optional.empty())
+                : ofBackup(file, migrations);
     }
 
     /// Leaves the file as it is.
     ///
     /// @throws StoreException if it isn't a database of this version or an older one
-    public static ReadOnlyStoreOpener ofBackup(Path file) {
+    public static ReadOnlyStoreOpener ofBackup(Path file, Migrations migrations) {
         Path scratch;
         try {
             scratch = TemporaryFiles.folder();
@@ -44,8 +45,8 @@ public final class ReadOnlyStoreOpener implements AutoCloseable {
         }
         Path copy = scratch.resolve("onsite.db");
         try {
-            Optional<DataLossReport> losses = copy(file, copy);
-            return new ReadOnlyStoreOpener(Store.open(copy), losses, Optional.of(scratch));
+            Optional<DataLossReport> losses = copy(file, copy, migrations);
+            return new ReadOnlyStoreOpener(Store.open(copy, migrations), losses, Optional.of(scratch));
         } catch (IOException | SQLException e) {
             delete(scratch.toFile());
             throw DiskFullException.caused(e)
@@ -59,9 +60,10 @@ public final class ReadOnlyStoreOpener implements AutoCloseable {
         }
     }
 
-    private static Optional<DataLossReport> copy(Path file, Path copy) throws IOException, SQLException {
+    private static Optional<DataLossReport> copy(Path file, Path copy, Migrations migrations)
+            throws IOException, SQLException {
         if (!SqliteBackend.isIntact(file)) {
-            DataLossReport losses = CorruptDatabaseSalvager.copy(file, copy);
+            DataLossReport losses = CorruptDatabaseSalvager.copy(file, copy, migrations);
             if (losses.rescued() == 0) {
                 throw new StoreException(
                         "Nothing in " + file + " can be read: it isn't an Onsite database, or all of it is damaged.");
@@ -69,7 +71,7 @@ public final class ReadOnlyStoreOpener implements AutoCloseable {
             return Optional.of(losses);
         }
         try (Connection connection = SqliteBackend.connect(file, true)) {
-            if (MigrationRunner.version(connection).isEmpty()) {
+            if (SchemaVersion.version(connection).isEmpty()) {
                 throw new StoreException(file + " isn't an Onsite database.");
             }
             SqliteBackend.copy(connection, copy);

@@ -19,6 +19,7 @@ import onsite.app.platform.store.DataFolder;
 import onsite.app.platform.store.DiskFullException;
 import onsite.app.platform.store.StoreException;
 import onsite.app.platform.store.WriteScope;
+import onsite.migrations.Migrations;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 import org.sqlite.SQLiteConfig;
@@ -87,11 +88,11 @@ public record SqliteBackend(Path file, Duration patience) implements DatabaseDia
     /// Doesn't start Flyway if the database already has the newest version, because that would take
     /// a fifth of the program's startup time.
     @Override
-    public void migrate(DataSource source) {
-        Optional<String> version = MigrationRunner.knownVersion(source, file);
-        if (version.filter(MigrationRunner.NEWEST::equals).isEmpty()) {
+    public void migrate(DataSource source, Migrations migrations) {
+        Optional<String> version = SchemaVersion.knownVersion(source, file);
+        if (version.filter(Migrations.NEWEST::equals).isEmpty()) {
             version.ifPresent(old -> new BackupService(file).beforeUpdate(source, old));
-            MigrationRunner.sqlite(source, "latest").migrate();
+            migrations.sqlite(source, "latest").migrate();
         }
     }
 

@@ -10,6 +10,8 @@ import onsite.app.platform.store.Store;
 import onsite.app.platform.store.StoreException;
 import onsite.app.platform.store.StoreUnusableException;
 import onsite.app.platform.store.TemporaryFiles;
+import onsite.migrations.Exercises;
+import onsite.migrations.Migrations;
 import org.flywaydb.core.api.FlywayException;
 
 /// Connects a [Store] to its database, or explains why that database can't be used.
@@ -17,9 +19,9 @@ public final class StoreConnector {
     private StoreConnector() {}
 
     /// Also refuses a database that a newer version has written to.
-    public static Store open(DatabaseDialect dialect) {
+    public static Store open(DatabaseDialect dialect, Migrations migrations) {
         TemporaryFiles.deleteLeftovers();
-        Store store = connect(dialect);
+        Store store = connect(dialect, migrations);
         try {
             Optional<String> sign = store.read(NewerVersionCheck::sign);
             if (sign.isPresent()) {
@@ -38,17 +40,18 @@ public final class StoreConnector {
         }
     }
 
-    public static Store connect(DatabaseDialect dialect) {
+    public static Store connect(DatabaseDialect dialect, Migrations migrations) {
         HikariDataSource source = null;
         try {
             source = new HikariDataSource(dialect.config());
-            dialect.migrate(source);
+            dialect.migrate(source, migrations);
             return new Store(
                     dialect,
                     source,
                     dialect instanceof SqliteBackend
                             ? Optional.of(DatabaseFileMonitor.watch(dialect.place()))
-                            : Optional.empty());
+                            : Optional.empty(),
+                    migrations);
         } catch (FlywayException | PoolInitializationException | StoreException | SQLException | IOException e) {
             if (source != null) {
                 source.close();
@@ -60,6 +63,11 @@ public final class StoreConnector {
     static StoreException refusal(DatabaseDialect dialect, Exception e) {
         if (e instanceof StoreException explained) {
             return explained;
+        }
+        for (Throwable cause = e; cause != null; cause = cause.getCause()) {
+            if (cause instanceof Exercises.UnreadableException) {
+                return new StoreException(String.valueOf(cause.getMessage()), e);
+            }
         }
         if (dialect instanceof PostgreSqlBackend shared && !dialect.isFull(e)) {
             return shared.refusal(e);

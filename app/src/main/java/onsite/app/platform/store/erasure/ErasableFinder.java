@@ -58,7 +58,8 @@ final class ErasableFinder {
             case STORY -> written(type, text("/title"));
             case WIN -> written(type, text("/text"));
             case APPLICATION -> applications();
-            case OFFER, PAY, NEGOTIATION -> written(type, text("/fields/company"));
+            case OFFER, PAY -> written(type, text("/fields/company"));
+            case NEGOTIATION -> written(type, text("/offer/company"));
             case DRAFT -> unsaved();
             case IMPORT ->
                 journal.imports().undone().stream()

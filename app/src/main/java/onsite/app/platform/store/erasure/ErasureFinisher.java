@@ -16,9 +16,10 @@ import onsite.app.platform.store.LinkedKind;
 import onsite.app.platform.store.Store;
 import onsite.app.platform.store.StoreException;
 import onsite.app.platform.store.database.BackupService;
-import onsite.app.platform.store.database.MigrationRunner;
 import onsite.app.platform.store.database.ReadOnlyStoreOpener;
+import onsite.app.platform.store.database.SchemaVersion;
 import onsite.app.platform.store.database.SqliteBackend;
+import onsite.migrations.Migrations;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 import org.jdbi.v3.core.JdbiException;
@@ -33,9 +34,6 @@ public final class ErasureFinisher {
     private static final Logger log = LoggerFactory.getLogger(ErasureFinisher.class);
 
     private static final String FINISHED = "finished erasure";
-
-    /// The first format with today's tables.
-    private static final int JOURNAL_VERSION = 213;
 
     /// A transcript's tombstone is a marker, too.
     private static final String MARKERS = " from entries where n > ? and (kind = 'erasure' and id <> '" + Erasure.CHANGE
@@ -98,7 +96,7 @@ public final class ErasureFinisher {
                         row.at());
     }
 
-    private static void eraseFrom(Path backup, List<EntryRow> markers) {
+    private void eraseFrom(Path backup, List<EntryRow> markers) {
         try {
             FileTime made = Files.getLastModifiedTime(backup);
             if (!eraseInPlace(backup, markers)) {
@@ -122,8 +120,8 @@ public final class ErasureFinisher {
     private static boolean eraseInPlace(Path backup, List<EntryRow> markers) throws SQLException {
         try (Connection connection = SqliteBackend.connect(backup, false);
                 Handle handle = Jdbi.open(connection)) {
-            Optional<Integer> version = MigrationRunner.version(connection).map(Integer::valueOf);
-            if (version.filter(found -> found < JOURNAL_VERSION).isPresent()) {
+            Optional<Integer> version = SchemaVersion.version(connection).map(Integer::valueOf);
+            if (version.filter(found -> !Migrations.hasJournal(found)).isPresent()) {
                 return false;
             }
             handle.useTransaction(_ -> {
@@ -140,8 +138,8 @@ public final class ErasureFinisher {
     }
 
     /// Only replaces the backup if it has any of the rows, because its own version can't open it afterward.
-    private static void eraseAfterMigrating(Path backup, List<EntryRow> markers) throws IOException, SQLException {
-        try (ReadOnlyStoreOpener copy = ReadOnlyStoreOpener.ofBackup(backup)) {
+    private void eraseAfterMigrating(Path backup, List<EntryRow> markers) throws IOException, SQLException {
+        try (ReadOnlyStoreOpener copy = ReadOnlyStoreOpener.ofBackup(backup, store.migrations())) {
             if (copy.store().write(GroupScope.EVERYTHING, handle -> eraseRows(handle, markers))) {
                 Path part = BackupService.part(backup);
                 try (Connection connection = copy.store().source().getConnection()) {

@@ -116,7 +116,7 @@ final class ErasureMarkers {
             case DESIGN ->
                 finder.rounds()
                         .startingWith(start -> ErasableFinder.asks(start, "design:" + id)
-                                || start.at("/fields/design").asText().equals(id))
+                                || start.at("/design").asText().equals(id))
                         .flatMap(finder.rounds()::ids)
                         .map(Erasure::fingerprint);
             case OFFER -> negotiationOf(id);
@@ -155,7 +155,7 @@ final class ErasureMarkers {
                 finder.versions(Erasable.Type.OFFER.kind()).getOrDefault(offer, List.of()),
                 ErasableFinder.text("/fields/company"));
         Stream<String> calls = all(LinkedKind.NEGOTIATION)
-                .filter(row -> Stream.of("/fields/company", "/fields/rival")
+                .filter(row -> Stream.of("/offer/company", "/offer/rival")
                         .anyMatch(field -> companies.contains(
                                 lowerCase(row.json().at(field).asText()))))
                 .map(row -> Erasure.fingerprint(row.id()));

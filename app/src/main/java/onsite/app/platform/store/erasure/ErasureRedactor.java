@@ -32,6 +32,7 @@ public final class ErasureRedactor {
             LinkedKind.LINES,
             LinkedKind.READING,
             LinkedKind.COACHING,
+            LinkedKind.ROUND_ADVICE,
             LinkedKind.STORY,
             LinkedKind.DAY);
 
@@ -92,7 +93,7 @@ public final class ErasureRedactor {
 
     /// Empty if the whole row has to go.
     public Optional<EntryRow> redact(EntryRow row) {
-        if (is(row, LinkedKind.COACHING)) {
+        if (is(row, LinkedKind.COACHING) || is(row, LinkedKind.ROUND_ADVICE)) {
             boolean isOlder = exercises(row.id()).stream().anyMatch(id -> row.at() <= erased.getOrDefault(id, -1L));
             return isOlder ? Optional.empty() : Optional.of(row);
         }
@@ -154,8 +155,8 @@ public final class ErasureRedactor {
     /// The built-in interviewer's probes are general, but its answers may repeat the question.
     private void redactEvent(String round, JsonNode event) {
         JsonNode reply = event.path("reply");
-        boolean mayQuote =
-                reply.has("model") || reply.at("/spoken/move").asText().equals(Move.ANSWER.id());
+        boolean mayQuote = !reply.path("model").asText().isEmpty()
+                || reply.at("/spoken/move").asText().equals(Move.ANSWER.id());
         if (mayQuote && isErased(exercises(round), event.path("item").asInt(-1))) {
             replace(reply.path("spoken"), "words", ERASED);
         }

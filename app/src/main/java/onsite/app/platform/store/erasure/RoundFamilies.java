@@ -21,6 +21,7 @@ final class RoundFamilies {
             LinkedKind.SESSION,
             LinkedKind.DESIGN_INTERVIEW,
             LinkedKind.CODE_REVIEW,
+            LinkedKind.PULL_REQUEST,
             LinkedKind.ASSISTED,
             LinkedKind.SHIFT);
 
@@ -34,7 +35,7 @@ final class RoundFamilies {
         events = rows.stream().collect(Collectors.groupingBy(EntryRow::id, LinkedHashMap::new, Collectors.toList()));
         for (EntryRow row : rows) {
             JsonNode event = row.json();
-            Stream.of("/body/loop", "/body/of", "/fields/round")
+            Stream.of("/body/loop", "/body/of", "/round")
                     .map(pointer -> event.at(pointer).asText())
                     .filter(events::containsKey)
                     .forEach(parent -> parents.put(row.id(), parent));
@@ -68,13 +69,13 @@ final class RoundFamilies {
         JsonNode event = start.json();
         if (!start.kind().equals(LinkedKind.SESSION.word())) {
             return Stream.of("design", "slug", "exercise")
-                    .map(field -> event.path("fields").path(field).asText())
+                    .map(field -> event.path(field).asText())
                     .filter(text -> !text.isEmpty())
                     .findFirst()
                     .map(exercise -> start.kind().replace('-', ' ') + ": " + exercise.replaceFirst(".*:", ""))
                     .orElse(start.kind());
         }
-        return event.path("kind").asText().equals("loop")
+        return event.path("kind").asText().equals("InterviewLoopPlan")
                 ? (event.at("/body/company").asText("") + " loop, with all its rounds").strip()
                 : event.at("/body/name").asText("round");
     }

@@ -24,10 +24,11 @@ import onsite.app.platform.store.PersonId;
 import onsite.app.platform.store.StatementCache;
 import onsite.app.platform.store.Store;
 import onsite.app.platform.store.StoreException;
-import onsite.app.platform.store.database.MigrationRunner;
 import onsite.app.platform.store.database.SqliteBackend;
 import onsite.app.platform.text.DisplaySanitizer;
 import onsite.app.platform.text.TextLayout;
+import onsite.migrations.ExportFormat;
+import onsite.migrations.Migrations;
 import org.flywaydb.core.api.FlywayException;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
@@ -36,15 +37,14 @@ import org.jdbi.v3.core.result.RowView;
 /// Loads an export into an empty SQLite database that has the tables of the export's version, and
 /// migrates that database. So only migrations need to know what older tables looked like.
 final class ArchiveReader implements AutoCloseable {
-    /// Older exports embedded JSON as strings.
-    private static final int JSON_SINCE = 211;
 
     private static final int SENTENCE_MAX = 160;
 
     private final String name;
     private final ArchiveRowValidator check;
     private final HikariDataSource source = SqliteBackend.temporary();
-    private final LegacyExportConverter legacyConverter = new LegacyExportConverter();
+    private final Migrations migrations;
+    private ExportFormat format = new ExportFormat(0);
     private int version;
 
     /// Empty if the database gets the judgements themselves.
@@ -55,7 +55,8 @@ final class ArchiveReader implements AutoCloseable {
 
     /// @param name of the document, for error messages
     /// @param spans to leave the judgements in the document, if its version allows that
-    ArchiveReader(String name, ArchiveRowValidator check, Optional<ExportJudgementIndex> spans) {
+    ArchiveReader(String name, ArchiveRowValidator check, Optional<ExportJudgementIndex> spans, Migrations migrations) {
+        this.migrations = migrations;
         this.spans = spans;
         this.name = name;
         this.check = check;
@@ -70,25 +71,26 @@ final class ArchiveReader implements AutoCloseable {
     ///
     /// @return a temporary store with the contents in [Store#journal()]; closed with this reader
     Store load(JsonParser parser) throws IOException {
-        int tables = version == LegacyExportConverter.VERSION ? LegacyExportConverter.TABLES : version;
-        if (tables > Integer.parseInt(MigrationRunner.NEWEST)) {
+        format = new ExportFormat(version);
+        int tables = format.tables();
+        if (tables > Integer.parseInt(Migrations.NEWEST)) {
             throw new StoreException(
                     "%s has version %s, but this Onsite reads versions up to %s. Update Onsite, and import it again."
-                            .formatted(name, version, MigrationRunner.NEWEST));
+                            .formatted(name, version, Migrations.NEWEST));
         }
-        if (version < ExportJudgementIndex.SINCE) {
+        if (!format.hasFinalJudgements()) {
             spans = Optional.empty();
         }
-        if (!MigrationRunner.run(source, tables)) {
+        if (!migrations.create(source, tables)) {
             throw damaged(": no Onsite exports version " + version);
         }
         Jdbi.create(source).useTransaction(handle -> loadTables(handle, parser));
         try {
-            MigrationRunner.sqlite(source, "latest").migrate();
+            migrations.sqlite(source, "latest").migrate();
         } catch (FlywayException e) {
             throw DiskFullException.caused(e) ? e : damaged(": its rows can't be migrated");
         }
-        var store = new Store(new SqliteBackend(Path.of(name), Duration.ZERO), source, Optional.empty());
+        var store = new Store(new SqliteBackend(Path.of(name), Duration.ZERO), source, Optional.empty(), migrations);
         store.read(handle -> {
             for (ArchiveTable part : ArchiveTable.ALL) {
                 boolean passed = spans.isPresent() && part.name().equals("judgements");
@@ -166,8 +168,7 @@ final class ArchiveReader implements AutoCloseable {
         if (parser.nextToken() != null) {
             throw foreign("there is more text after its JSON object");
         }
-        for (String list :
-                version == LegacyExportConverter.VERSION ? LegacyExportConverter.REQUIRED : tables.keySet()) {
+        for (String list : format.requiredLists(tables.keySet())) {
             if (!lists.contains(list)) {
                 throw damaged(": its list '" + list + "' is missing");
             }
@@ -186,10 +187,10 @@ final class ArchiveReader implements AutoCloseable {
     /// @return whether it is a list of rows
     private boolean loadList(StatementCache statements, JsonParser parser, String list, Map<String, TableSchema> tables)
             throws IOException {
-        boolean first = version == LegacyExportConverter.VERSION;
-        TableSchema table = tables.get(first ? LegacyExportConverter.table(list) : list);
+
+        TableSchema table = tables.get(format.table(list));
         if (table == null) {
-            if (first
+            if (!format.hasRows()
                     || Set.of("format", "version", "at", ExportArchive.DAMAGED).contains(list)) {
                 parser.skipChildren();
                 return false;
@@ -205,9 +206,9 @@ final class ArchiveReader implements AutoCloseable {
                 lines.add(line);
             }
             try {
-                if (first) {
+                if (!format.hasRows()) {
                     JsonNode json = parser.readValueAsTree();
-                    for (LegacyExportConverter.Row row : legacyConverter.rows(list, json)) {
+                    for (ExportFormat.Row row : format.rows(list, json)) {
                         Objects.requireNonNull(tables.get(row.table())).insert(statements, row.values());
                     }
                 } else {
@@ -245,7 +246,7 @@ final class ArchiveReader implements AutoCloseable {
     }
 
     private String json(JsonParser parser, String column) throws IOException {
-        if (version < JSON_SINCE || !ArchiveTable.JSON.contains(column)) {
+        if (!format.nestsJson() || !ArchiveTable.JSON.contains(column)) {
             throw new IllegalArgumentException("'" + column + "' must be text or a number");
         }
         var text = new StringWriter();

@@ -34,8 +34,8 @@ import onsite.app.platform.store.Journal;
 import onsite.app.platform.store.Store;
 import onsite.app.platform.store.StoreException;
 import onsite.app.platform.store.TemporaryFiles;
-import onsite.app.platform.store.database.MigrationRunner;
 import onsite.app.platform.text.SizeLimit;
+import onsite.migrations.Migrations;
 import org.flywaydb.core.api.FlywayException;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.JdbiException;
@@ -120,7 +120,7 @@ public final class ExportArchive {
             json.writeStartObject();
             json.writeStringField("format", FORMAT);
             json.writeFieldName("version");
-            json.writeNumber(MigrationRunner.NEWEST);
+            json.writeNumber(Migrations.NEWEST);
             json.writeStringField("at", at.toString());
             var check = new ArchiveRowValidator(complaint);
             PathRedactor paths = store.paths();
@@ -258,7 +258,7 @@ public final class ExportArchive {
     private <T> T read(
             FileInputStream text, Optional<ExportJudgementIndex> spans, String name, Function<LoadedExport, T> use)
             throws IOException {
-        try (var reader = new ArchiveReader(name, new ArchiveRowValidator(complaint), spans)) {
+        try (var reader = new ArchiveReader(name, new ArchiveRowValidator(complaint), spans, store.migrations())) {
             // The version can come last, so the document is read twice.
             try (JsonParser parser = fromStart(text)) {
                 reader.readHead(parser);

@@ -16,8 +16,6 @@ import onsite.app.platform.text.JudgementJson;
 /// parsing, and records only its span, `[first byte, length]`. Later, it copies those bytes from the file. That works
 /// for judgements as Onsite writes them: valid, in UTF-8, and on one line.
 final class ExportJudgementIndex {
-    /// The last migration that touches judgements. It would find spans in their place.
-    static final int SINCE = 212;
 
     private static final int BYTES_MAX = 8 << 20;
 

@@ -61,11 +61,11 @@ public final class PathRedactor {
             return body;
         }
         JsonNode event = ColumnCodecs.json(body);
-        String folder = event.path("fields").path(FOLDER).asText();
+        String folder = event.path(FOLDER).asText();
         if (!folder.startsWith("/")) {
             return body;
         }
-        ((ObjectNode) event.path("fields")).put(FOLDER, shortened(folder));
+        ((ObjectNode) event).put(FOLDER, shortened(folder));
         return event.toString();
     }
 }

@@ -21,6 +21,8 @@ import onsite.app.platform.store.JournalEntry;
 import onsite.app.platform.store.JournalEntryKind;
 import onsite.app.platform.store.Store;
 import onsite.app.platform.store.StoreUnusableException;
+import onsite.migrations.Exercises;
+import onsite.migrations.Migrations;
 import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -204,14 +206,14 @@ class DatabaseFileMonitorTest {
         Path old = folder.resolve("old.db");
         var source = new SQLiteDataSource();
         source.setUrl("jdbc:sqlite:" + old);
-        MigrationRunner.sqlite(source, "212").migrate();
+        new Migrations(Exercises.NONE).sqlite(source, "212").migrate();
 
         Store.open(old).close();
 
         BackupService.Backup backup = new BackupService(old).all().getFirst();
         assertThat(backup.reason()).isEqualTo(BackupService.Reason.UPDATE);
         try (Connection copy = SqliteBackend.connect(backup.file(), true)) {
-            assertThat(MigrationRunner.version(copy)).contains("212");
+            assertThat(SchemaVersion.version(copy)).contains("212");
         }
     }
 }

@@ -1,6 +1,7 @@
 package onsite.app.platform.store.database;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -17,8 +18,13 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import onsite.app.RecordedVersion;
 import onsite.app.career.applications.ApplicationEntries;
 import onsite.app.exercises.coding.Judgements;
+import onsite.app.exercises.systemdesign.DesignEntries;
+import onsite.app.platform.rounds.MockEventLog;
+import onsite.app.platform.rounds.RoundPlan;
+import onsite.app.platform.session.SessionEventLog;
 import onsite.app.platform.store.ColumnCodecs;
 import onsite.app.platform.store.Draft;
 import onsite.app.platform.store.DraftKey;
@@ -28,22 +34,27 @@ import onsite.app.platform.store.JournalEntry;
 import onsite.app.platform.store.JournalEntryKind;
 import onsite.app.platform.store.PersonId;
 import onsite.app.platform.store.Store;
+import onsite.app.platform.store.StoreUnusableException;
 import onsite.app.platform.store.SubmissionId;
 import onsite.app.platform.store.export.ExportArchive;
 import onsite.exercise.Language;
 import onsite.exercise.Slug;
 import onsite.exercise.Submission;
 import onsite.exercise.TestScope;
+import onsite.migrations.Exercises;
+import onsite.migrations.Migrations;
 import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.sqlite.SQLiteDataSource;
 
 /// Damages a database in seeded ways, and compares what is rescued with what it had.
 @Tag("slow")
 class DatabaseRecoveryTest {
     private static final int PAGE = 4096;
+    private static final Migrations MIGRATIONS = new Migrations(Exercises.NONE);
     private static final ZonedDateTime NOW = FullJournal.NOON.atZone(ZoneOffset.UTC);
 
     @TempDir
@@ -111,7 +122,7 @@ class DatabaseRecoveryTest {
     private Salvaged salvage(byte[] bytes) throws IOException {
         Path here = Files.createTempDirectory(folder, "case");
         Path damaged = Files.write(here.resolve("damaged.db"), bytes);
-        DataLossReport losses = CorruptDatabaseSalvager.copy(damaged, here.resolve("new.db"));
+        DataLossReport losses = CorruptDatabaseSalvager.copy(damaged, here.resolve("new.db"), MIGRATIONS);
         assertThat(Arrays.equals(Files.readAllBytes(damaged), bytes)).isTrue();
         assertThat(SqliteBackend.isIntact(here.resolve("new.db"))).isTrue();
         return new Salvaged(losses, rows(here.resolve("new.db")));
@@ -196,7 +207,7 @@ class DatabaseRecoveryTest {
             }
             Path file = Files.write(folder.resolve(seed + ".db"), bytes);
 
-            try (ReadOnlyStoreOpener readable = ReadOnlyStoreOpener.ofBackup(file)) {
+            try (ReadOnlyStoreOpener readable = ReadOnlyStoreOpener.ofBackup(file, MIGRATIONS)) {
                 Store store = readable.store();
                 var out = new ByteArrayOutputStream();
                 new ExportArchive(store, store.journal(), (_, _, _) -> Optional.empty()).write(out, NOW.toInstant());
@@ -234,7 +245,7 @@ class DatabaseRecoveryTest {
         Arrays.fill(bytes, 0, PAGE, (byte) 1);
         Files.write(copy, bytes);
 
-        DatabaseRecovery recovery = DatabaseRecovery.run(copy, NOW).orElseThrow();
+        DatabaseRecovery recovery = DatabaseRecovery.run(copy, MIGRATIONS, NOW).orElseThrow();
 
         assertThat(recovery.damaged()).hasBinaryContent(bytes);
         try (Store store = Store.open(copy)) {
@@ -251,7 +262,7 @@ class DatabaseRecoveryTest {
     void aWholeDatabaseIsLeftAlone() throws IOException {
         Path file = Files.write(folder.resolve("onsite.db"), whole);
 
-        assertThat(DatabaseRecovery.run(file, NOW)).isEmpty();
+        assertThat(DatabaseRecovery.run(file, MIGRATIONS, NOW)).isEmpty();
         assertThat(Arrays.equals(Files.readAllBytes(file), whole)).isTrue();
     }
 
@@ -259,9 +270,83 @@ class DatabaseRecoveryTest {
     void aFileWithoutAnyRowIsPutAside() throws IOException {
         Path file = Files.writeString(folder.resolve("onsite.db"), "notes\n".repeat(5_000));
 
-        DatabaseRecovery recovery = DatabaseRecovery.run(file, NOW).orElseThrow();
+        DatabaseRecovery recovery = DatabaseRecovery.run(file, MIGRATIONS, NOW).orElseThrow();
 
         assertThat(recovery.losses()).isEqualTo(new DataLossReport(List.of(), false, 0));
         assertThat(recovery.damaged()).content().startsWith("notes");
+    }
+
+    @Test
+    void anOlderFormatKeepsItsRoundsAndDesignInterviews() throws IOException {
+        Path content = RecordedVersion.LAST.exercises(folder);
+        Path home = RecordedVersion.LAST.open(RecordedVersion.Source.FOLDER, folder, content);
+        Migrations migrations = RecordedVersion.surroundings(home, content).migrations();
+        Path file = home.resolve("onsite.db");
+        Path intact = Files.copy(file, folder.resolve("intact.db"));
+        List<String> sessions = sessions(file);
+        destroyRoot(file, "entries");
+
+        DatabaseRecovery recovery = DatabaseRecovery.run(file, migrations, NOW).orElseThrow();
+
+        assertThat(recovery.losses().lost()).isEmpty();
+        assertThat(recovery.losses().complete()).isTrue();
+        assertThat(sessions(file)).isEqualTo(sessions);
+        Store.open(intact, migrations).close();
+        assertThat(rows(file)).isEqualTo(rows(intact));
+        try (Store store = Store.open(file)) {
+            assertThat(new MockEventLog(store.journal()).startingWith(RoundPlan.class))
+                    .isNotEmpty();
+            assertThat(new SessionEventLog<>(store.journal(), DesignEntries.KIND).latest(1))
+                    .isNotEmpty();
+        }
+    }
+
+    @Test
+    void aRowThatTheConversionDropsIsNotListedAsLost() throws IOException {
+        Path file = folder.resolve("onsite.db");
+        var source = new SQLiteDataSource();
+        source.setUrl("jdbc:sqlite:" + file);
+        MIGRATIONS.create(source, 232);
+        Jdbi.create(source)
+                .useHandle(handle -> handle.execute(
+                        "insert into entries (person, kind, id, body, at) values (1, 'remark', 'a', '{}', 0)"));
+        destroyRoot(file, "drafts");
+
+        assertThat(DatabaseRecovery.run(file, MIGRATIONS, NOW).orElseThrow().losses())
+                .isEqualTo(new DataLossReport(List.of(), true, 1));
+    }
+
+    @Test
+    void aNewerFormatIsRefusedEvenIfItsMigrationIsJava() throws IOException {
+        Path file = Files.write(folder.resolve("onsite.db"), whole);
+        Jdbi.create("jdbc:sqlite:" + file)
+                .useHandle(
+                        handle -> handle.execute(
+                                "update flyway_schema_history set version = '999', script = replace(script, '234', '999') where version = '234'"));
+        destroyRoot(file, "drafts");
+
+        assertThatThrownBy(() -> DatabaseRecovery.run(file, MIGRATIONS, NOW))
+                .isInstanceOf(StoreUnusableException.class)
+                .hasMessageContaining("999");
+    }
+
+    /// The root of a large table only points to the pages that have its rows.
+    private static void destroyRoot(Path file, String table) throws IOException {
+        int root = Jdbi.create("jdbc:sqlite:" + file)
+                .withHandle(handle -> handle.select("select rootpage from sqlite_schema where name = ?", table)
+                        .mapTo(Integer.class)
+                        .one());
+        byte[] bytes = Files.readAllBytes(file);
+        Arrays.fill(bytes, (root - 1) * PAGE, root * PAGE, (byte) 0);
+        Files.write(file, bytes);
+    }
+
+    /// The session of each event of a mock round or a design interview.
+    private static List<String> sessions(Path file) {
+        return Jdbi.create("jdbc:sqlite:" + file)
+                .withHandle(handle -> handle.createQuery(
+                                "select id from entries where kind in ('session', 'design-interview') order by n")
+                        .mapTo(String.class)
+                        .list());
     }
 }

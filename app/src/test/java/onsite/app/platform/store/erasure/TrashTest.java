@@ -35,8 +35,8 @@ import onsite.app.platform.store.PersonId;
 import onsite.app.platform.store.Store;
 import onsite.app.platform.store.SubmissionId;
 import onsite.app.platform.store.TemporaryFiles;
-import onsite.app.platform.store.database.MigrationRunner;
 import onsite.app.platform.store.database.ReadOnlyStoreOpener;
+import onsite.app.platform.store.database.SchemaVersion;
 import onsite.app.platform.store.database.SqliteBackend;
 import onsite.app.platform.stories.StoryEntries;
 import onsite.app.platform.web.Role;
@@ -45,6 +45,7 @@ import onsite.exercise.Language;
 import onsite.exercise.Slug;
 import onsite.exercise.Submission;
 import onsite.exercise.TestScope;
+import onsite.migrations.Migrations;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -62,13 +63,13 @@ class TrashTest {
     /// Their ids mention the round, story or submission that they belong to, or a card shows them.
     private static final Set<String> ERASED_WITH_THEIR_OWNER = Set.of(
             "correction",
-            "remark",
             "transcript",
             "reading",
             "advice",
             "coaching",
             "self-review",
             "round-result",
+            "round-advice",
             "loop-decision",
             "session-score",
             "lines",
@@ -239,7 +240,7 @@ class TrashTest {
         Path file = folder.resolve("onsite.db");
         try (Store store = Store.open(file)) {
             new TranscriptStore(store.journal()).put(SECRET, Transcript.without(NOW, Transcript.State.FAILED), NOW);
-            store.backups().beforeUpdate(store.source(), MigrationRunner.NEWEST);
+            store.backups().beforeUpdate(store.source(), Migrations.NEWEST);
 
             new TranscriptStore(store.journal()).delete(SECRET, NOW, NOW);
             store.finishErasures();
@@ -270,12 +271,11 @@ class TrashTest {
                     .isTrue();
 
             assertThat(has(backup, story.body().title())).isFalse();
-            try (ReadOnlyStoreOpener copy = ReadOnlyStoreOpener.ofBackup(backup);
+            try (ReadOnlyStoreOpener copy = ReadOnlyStoreOpener.ofBackup(backup, store.migrations());
                     Connection connection = SqliteBackend.connect(backup, true)) {
                 assertThat(copy.store().journal().history().standings())
                         .isEqualTo(journal.history().standings());
-                assertThat(MigrationRunner.version(connection))
-                        .contains(format == 200 ? MigrationRunner.NEWEST : "223");
+                assertThat(SchemaVersion.version(connection)).contains(format == 200 ? Migrations.NEWEST : "223");
             }
         }
     }

@@ -317,12 +317,7 @@ class ExportArchiveTest {
     @Test
     void othersCanWriteWhileAnImportIsChecked() throws Exception {
         SessionId session = SessionId.next(new Random(3));
-        new MockEventLog(full.journal())
-                .append(
-                        session,
-                        MockEventLog.Kind.ROUND,
-                        RoundPlan.single(TWO_SUM, 45).json(),
-                        NOON);
+        new MockEventLog(full.journal()).append(session, RoundPlan.single(TWO_SUM, 45), NOON);
         String export = exported(full);
         var editor = new DraftKey.OfProblem(TWO_SUM, Language.GO);
         try (Store other = Store.open(directory.resolve("empty.db"), Duration.ZERO)) {

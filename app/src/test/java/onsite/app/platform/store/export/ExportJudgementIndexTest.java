@@ -11,6 +11,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,10 +25,15 @@ import onsite.app.platform.store.PersonId;
 import onsite.app.platform.store.Store;
 import onsite.app.platform.store.StoreException;
 import onsite.app.platform.store.SubmissionId;
+import onsite.app.platform.store.database.SqliteBackend;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
 import onsite.exercise.Submission;
 import onsite.exercise.TestScope;
+import onsite.migrations.Exercises;
+import onsite.migrations.ExportFormat;
+import onsite.migrations.Migrations;
+import org.flywaydb.core.api.migration.JavaMigration;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -138,18 +144,26 @@ class ExportJudgementIndexTest {
 
     @Test
     void noMigrationFindsASpanInPlaceOfAJudgement() throws IOException {
-        try (Stream<Path> files = Files.walk(Path.of("src/main/resources/db"))) {
-            List<Path> later = files.filter(Files::isRegularFile)
-                    .filter(file ->
-                            Integer.parseInt(file.getFileName().toString().split("[V_]", -1)[1])
-                                    > ExportJudgementIndex.SINCE)
-                    .toList();
-            assertThat(later)
-                    .isNotEmpty()
-                    .allSatisfy(file -> assertThat(file)
-                            .content()
-                            .as("raise JudgementOffsets.SINCE")
-                            .doesNotContain("judgements"));
+        List<Integer> mayReadJudgements = new ArrayList<>();
+        try (Stream<Path> files = Files.walk(Path.of("../migrations/src/main/resources/db"));
+                var source = SqliteBackend.temporary()) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                if (Files.readString(file).contains("judgements")) {
+                    mayReadJudgements.add(
+                            Integer.valueOf(file.getFileName().toString().split("[V_]", -1)[1]));
+                }
+            }
+            for (JavaMigration each : new Migrations(Exercises.NONE)
+                    .sqlite(source, "latest")
+                    .getConfiguration()
+                    .getJavaMigrations()) {
+                mayReadJudgements.add(Integer.valueOf(each.getVersion().getVersion()));
+            }
         }
+
+        assertThat(mayReadJudgements)
+                .as("raise the version in ExportFormat.hasFinalJudgements")
+                .isNotEmpty()
+                .noneMatch(version -> new ExportFormat(version - 1).hasFinalJudgements());
     }
 }

@@ -10,17 +10,19 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import onsite.app.career.applications.ApplicationEntries;
-import onsite.app.exercises.assisted.AssistedEntries;
 import onsite.app.platform.attempts.PracticeEntry;
 import onsite.app.platform.attempts.PracticeEntryLog;
 import onsite.app.platform.cards.CustomCard;
+import onsite.app.platform.rounds.MockEvent;
+import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.store.Databases;
-import onsite.app.platform.store.JournalEntryKind;
 import onsite.app.platform.store.JournalEntryKind.Text;
+import onsite.app.platform.store.SessionId;
 import onsite.app.platform.store.Store;
+import onsite.app.platform.store.SubmissionId;
 import onsite.coach.memory.Rating;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Slug;
@@ -138,9 +140,8 @@ class MergeUndoTest {
     @Test
     void aRoundKeepsItsSubmissions() throws IOException {
         add(there, SUBMITTED);
-        there.journal()
-                .entries(AssistedEntries.KIND)
-                .append("round", new JournalEntryKind.Fields(Map.of("run", ID)), NOW);
+        new MockEventLog(there.journal())
+                .append(SessionId.next(new Random(1)), new MockEvent.Submitted(0, SubmissionId.of(ID)), NOW);
         add(here, export(there));
 
         assertThat(undo()).contains(ImportLog.STAYS_AFTER_UNDO);

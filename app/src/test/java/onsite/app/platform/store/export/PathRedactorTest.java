@@ -11,8 +11,8 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import onsite.app.exercises.assisted.AssistedEntries;
-import onsite.app.platform.store.JournalEntryKind;
 import onsite.app.platform.store.Store;
+import onsite.codebase.assisted.round.AssistedEvent;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,7 +20,7 @@ class PathRedactorTest {
     @Test
     void theFolderOfARoundStaysHereAndItsExportDoesNotDiffer(@TempDir Path home) throws IOException {
         try (Store store = Store.open(home.resolve("onsite.db"))) {
-            var began = new JournalEntryKind.Fields(Map.of("folder", "/home/anna/my work/payouts"));
+            var began = new AssistedEvent.Began("payouts", "7", "", "/home/anna/my work/payouts", Map.of());
             store.journal().entries(AssistedEntries.KIND).append("01kbn2c0e0000000000000000a", began, Instant.EPOCH);
             var archive = new ExportArchive(store, store.journal(), (_, _, _) -> Optional.empty());
             var out = new ByteArrayOutputStream();

@@ -47,8 +47,7 @@ public sealed interface AssistedEvent {
 
     record Undid(int offer, Map<String, String> deltas) implements AssistedEvent, Decision {}
 
-    /// @param json empty if it's damaged
-    record Tested(Optional<TestRun> json) implements AssistedEvent {}
+    record Tested(Optional<TestRun> run) implements AssistedEvent {}
 
     /// The candidate allowed sending code to another computer.
     record Allowed(String address) implements AssistedEvent {}
@@ -58,8 +57,7 @@ public sealed interface AssistedEvent {
     /// The code is final, and the questions are open.
     record Stopped() implements AssistedEvent {}
 
-    /// @param json empty if it's damaged
-    record Replayed(Optional<HiddenTestReplay> json) implements AssistedEvent {}
+    record Replayed(Optional<HiddenTestReplay> replay) implements AssistedEvent {}
 
     /// @param answers under "answer0", "answer1" and so on
     record Answered(Map<String, String> answers) implements AssistedEvent {}

@@ -131,7 +131,7 @@ public record AssistedRound(AssistedExercise exercise, List<AssistedStep> steps)
     }
 
     public Optional<HiddenTestReplay> replay() {
-        return events(Replayed.class).flatMap(event -> event.json().stream()).findFirst();
+        return events(Replayed.class).flatMap(event -> event.replay().stream()).findFirst();
     }
 
     /// The latest test run in this stage.

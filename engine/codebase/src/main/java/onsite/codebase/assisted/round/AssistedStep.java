@@ -17,7 +17,7 @@ public record AssistedStep(int number, AssistedEvent event, Instant at, int stag
 
     /// Empty unless it's a test run.
     public Optional<TestRun> testRun() {
-        return event instanceof AssistedEvent.Tested tested ? tested.json() : Optional.empty();
+        return event instanceof AssistedEvent.Tested tested ? tested.run() : Optional.empty();
     }
 
     /// The text of a chat message, or an empty string.

@@ -1,0 +1,91 @@
+package onsite.app.platform.command;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import onsite.app.platform.context.Feature;
+import onsite.app.platform.rounds.RoundPlan;
+import onsite.app.platform.rounds.TimedStages;
+import onsite.app.platform.store.Store;
+import onsite.catalog.snapshot.LoadedContent;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
+import onsite.exercise.Problem;
+import onsite.exercise.Slug;
+import onsite.exercise.interview.RoundType;
+import onsite.exercise.interview.Rubric;
+import onsite.interviewer.Brief;
+import onsite.migrations.Exercises;
+import onsite.systemdesign.DesignInterview;
+import onsite.systemdesign.DesignInterviewCatalog;
+import org.jspecify.annotations.Nullable;
+
+/// Answers a conversion's questions about the exercises. It reads the content only when it's first asked.
+final class ContentForMigrations implements Exercises {
+    private final CommandContext context;
+    private @Nullable LoadedContent content;
+    private @Nullable Map<ExerciseId, String> texts;
+    private @Nullable DesignInterviewCatalog designs;
+
+    ContentForMigrations(CommandContext context) {
+        this.context = context;
+    }
+
+    private synchronized LoadedContent content() {
+        if (content == null) {
+            LoadedContent read = LoadedContent.read(context.content());
+            if (read.catalog().problems().isEmpty()) {
+                throw new UnreadableException("Onsite needs its exercises to upgrade your data, but "
+                        + context.content() + " has none. Your data is unchanged.");
+            }
+            content = read;
+        }
+        return content;
+    }
+
+    @Override
+    public Optional<Problem> problem(ExerciseId id) {
+        return id.is(ExerciseId.PROBLEM) ? content().catalog().problem(id) : Optional.empty();
+    }
+
+    @Override
+    public synchronized Optional<String> text(ExerciseId id) {
+        if (texts == null) {
+            // Old rounds only asked Onsite's own exercises, which an empty journal has, too.
+            try (Store empty = Store.temporary()) {
+                texts = Feature.exercises(context.features(), content(), empty.journal())
+                        .all()
+                        .collect(Collectors.toMap(ExerciseInfo::id, ExerciseInfo::text, (first, _) -> first));
+            }
+        }
+        return Optional.ofNullable(texts.get(id));
+    }
+
+    @Override
+    public Optional<Brief> brief(RoundType round, ExerciseId id) {
+        return Feature.formats(context.features())
+                .script(new RoundPlan.Item(round, id, 0))
+                .flatMap(script -> script.brief(id, 1, content()));
+    }
+
+    @Override
+    public List<Integer> stageMinutes(ExerciseId id) {
+        return Feature.timing(context.features(), id, content())
+                .map(TimedStages::minutes)
+                .orElse(List.of());
+    }
+
+    @Override
+    public synchronized Optional<DesignInterview> design(Slug slug) {
+        if (designs == null) {
+            designs = DesignInterviewCatalog.read(content().root());
+        }
+        return Optional.ofNullable(designs.interviews().get(slug));
+    }
+
+    @Override
+    public Optional<Rubric> rubric(RoundType round) {
+        return Optional.ofNullable(content().interview().rubrics().get(round));
+    }
+}

@@ -1,0 +1,144 @@
+package onsite.app.upgrades;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TimeZone;
+import java.util.function.Function;
+import onsite.app.ApiClient;
+import onsite.app.RecordedVersion;
+import onsite.app.RecordedVersion.Source;
+import onsite.app.Server;
+import org.assertj.core.api.SoftAssertions;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Document;
+import org.jsoup.nodes.Element;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Old conversations read exactly as they did, and count the same toward readiness. Since format 232, their debriefs
+/// also show the same advice and points. [KeptFactsTest] checks their votes.
+///
+/// The record has two moments: a morning when rounds are still running, and the next one, when they have expired and
+/// the tutor is back.
+@Tag("slow")
+@Timeout(300)
+class KeptConversationsTest {
+    private static final TimeZone ZONE = TimeZone.getDefault();
+
+    @TempDir
+    private Path temp;
+
+    @BeforeAll
+    static void beginDaysAsRecorded() {
+        TimeZone.setDefault(TimeZone.getTimeZone(RecordedVersion.MORNING.getZone()));
+    }
+
+    @AfterAll
+    static void restoreTheZone() {
+        TimeZone.setDefault(ZONE);
+    }
+
+    @ParameterizedTest(name = "format {0}")
+    @ValueSource(ints = {227, 232})
+    void roundsAndReadinessDontChange(int format) throws Exception {
+        assertUnchanged(new RecordedVersion(format), Source.FOLDER);
+    }
+
+    @Tag("long")
+    @ParameterizedTest(name = "format {0}: {1}")
+    @CsvSource({"227, EXPORT", "227, NEW_EXPORT", "232, EXPORT", "232, NEW_EXPORT"})
+    void roundsAndReadinessSurviveAnExport(int format, Source source) throws Exception {
+        assertUnchanged(new RecordedVersion(format), source);
+    }
+
+    private void assertUnchanged(RecordedVersion recorded, Source source) throws Exception {
+        Path content = recorded.exercises(temp);
+        Path home = recorded.open(source, temp, content);
+        Map<String, JsonNode> records = new LinkedHashMap<>();
+        for (String file : recorded.format() < 232
+                ? List.of("transcripts.json")
+                : List.of("transcripts.json", "advice.json", "points.json")) {
+            records.put(file, recorded.json(file));
+        }
+        assertThat(recorded.json("transcripts.json")).hasSize(2).noneMatch(JsonNode::isEmpty);
+        assertThat(records.values())
+                .allSatisfy(each -> assertThat(
+                                each.path(RecordedVersion.MORNING.instant().toString()))
+                        .isNotEmpty());
+
+        var softly = new SoftAssertions();
+        for (var moment : recorded.json("readiness.json").properties()) {
+            Clock clock = Clock.fixed(Instant.parse(moment.getKey()), ZoneOffset.UTC);
+            try (Server server = Server.start(RecordedVersion.surroundings(home, content, clock), 0)) {
+                var api = new ApiClient(server.address());
+                Map<String, String> pages = new HashMap<>();
+                for (var file : records.entrySet()) {
+                    for (var page : file.getValue().required(moment.getKey()).properties()) {
+                        if (!pages.containsKey(page.getKey())) {
+                            pages.put(page.getKey(), KeptFactsTest.page(api, page.getKey()));
+                        }
+                        List<String> before = page.getValue()
+                                .valueStream()
+                                .map(JsonNode::asText)
+                                .toList();
+                        softly.assertThat(reader(file.getKey()).apply(requireNonNull(pages.get(page.getKey()))))
+                                .as("%s: %s at %s", file.getKey(), page.getKey(), moment.getKey())
+                                .containsExactlyElementsOf(before);
+                    }
+                }
+                Map<String, String> before = new HashMap<>();
+                moment.getValue().forEachEntry((name, value) -> before.put(name, value.asText()));
+                if (recorded.format() == 227) {
+                    // That verdict rested on four code reviews, which are now a kind of their own and not in this loop.
+                    before.replace("summary", "Coding needs the most work.", "System design needs the most work.");
+                }
+                softly.assertThat(readiness(api, recorded))
+                        .as("readiness at %s", moment.getKey())
+                        .isEqualTo(before);
+            }
+        }
+        softly.assertAll();
+    }
+
+    private static Function<String, List<String>> reader(String file) {
+        return switch (file) {
+            case "advice.json" -> RecordedDebrief::advice;
+            case "points.json" -> RecordedDebrief::points;
+            default -> RecordedTranscript::of;
+        };
+    }
+
+    /// The Progress page's `summary`, and the tally in each row. Format 227 had a row for each discipline, which is
+    /// now its total if it has had several kinds of round.
+    private static Map<String, String> readiness(ApiClient api, RecordedVersion recorded) throws Exception {
+        Document page = Jsoup.parse(KeptFactsTest.page(api, "/progress"));
+        Map<String, String> shown = new HashMap<>();
+        shown.put("summary", page.select("#ready").text());
+        for (Element row : page.select("ul.readiness > li")) {
+            shown.put(
+                    row.select(".name").text(), row.select("> span:last-child").text());
+        }
+        if (recorded.format() == 227) {
+            for (Element total : page.select("#totals dl > div")) {
+                shown.put(total.select("dt").text(), total.select("dd").text());
+            }
+        }
+        return shown;
+    }
+}

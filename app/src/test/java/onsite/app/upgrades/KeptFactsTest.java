@@ -1,0 +1,243 @@
+package onsite.app.upgrades;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.DriverManager;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TimeZone;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import onsite.app.ApiClient;
+import onsite.app.RecordedVersion;
+import onsite.app.RecordedVersion.Source;
+import onsite.app.Server;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// Nobody loses what they did: this version still shows every fact that an older version showed.
+///
+/// Additions are fine, and so are other words around the facts.
+@Tag("slow")
+@Timeout(300)
+class KeptFactsTest {
+    /// Practice used to name a few exercises of each kind. Its tiles lead to the lists that do.
+    private static final Map<String, List<String>> BEHIND_TILES =
+            Map.of("/practice", List.of("/problems", "/questions"));
+
+    /// Today's address of each recorded page that has moved.
+    private static final Map<String, String> MOVED = Map.of("/process", "/applications");
+
+    /// Fields of the plan that only followed from others.
+    static final List<String> DROPPED = List.of("goals", "discipline");
+
+    /// A page only showed this as the preview of its recommended next step, which is the planner's choice. The
+    /// story's own pages are checked for the same text. The plan only had the words of a typed name as the title
+    /// of a mock round, which a plan for the onsite no longer has.
+    private static final Map<String, String> PREVIEWS =
+            Map.of("/questions", "The nightly import took nine hours.", "/plan", "Phone screen");
+
+    /// These pages showed these facts in a copy of Today's next step. Now Today has to show them.
+    private static final Map<String, List<String>> MOVED_TO_TODAY = Map.of(
+            "/practice", List.of("Typed too late"),
+            "/progress", List.of("Typed too late"),
+            "/roadmap", List.of("Meta"),
+            "/submissions", List.of("Typed too late", "Nov 27"));
+
+    private static final Pattern VOTE = Pattern.compile("<h\\d id=\"(?:score|state)\"[^>]*>([^<]*)");
+    private static final Pattern NEXT_PAGE = Pattern.compile("rel=\"next\" href=\"([^\"#]*[?;]page=[^\"#]*)");
+    private static final TimeZone ZONE = TimeZone.getDefault();
+
+    @BeforeAll
+    static void beginDaysAsRecorded() {
+        TimeZone.setDefault(TimeZone.getTimeZone(RecordedVersion.MORNING.getZone()));
+    }
+
+    @AfterAll
+    static void restoreTheZone() {
+        TimeZone.setDefault(ZONE);
+    }
+
+    @ParameterizedTest(name = "format {0}: {1}")
+    @CsvSource({
+        "40, FOLDER",
+        "40, EXPORT",
+        "200, FOLDER",
+        "200, EXPORT",
+        "223, FOLDER",
+        "223, EXPORT",
+        "226, FOLDER",
+        "227, FOLDER",
+        "232, FOLDER"
+    })
+    void nothingIsLost(int format, Source source, @TempDir Path temp) throws Exception {
+        assertNothingIsLost(format, source, temp);
+    }
+
+    @Tag("long")
+    @ParameterizedTest(name = "format {0}")
+    @CsvSource({"226", "227", "232"})
+    void nothingIsLostInAnExportOfALargeRecord(int format, @TempDir Path temp) throws Exception {
+        assertNothingIsLost(format, Source.EXPORT, temp);
+    }
+
+    @Tag("long")
+    @ParameterizedTest(name = "format {0}")
+    @CsvSource({"200", "223", "226", "227", "232"})
+    void nothingIsLostInANewExportOfOldData(int format, @TempDir Path temp) throws Exception {
+        assertNothingIsLost(format, Source.NEW_EXPORT, temp);
+    }
+
+    private static void assertNothingIsLost(int format, Source source, Path temp) throws Exception {
+        var recorded = new RecordedVersion(format);
+        Path content = recorded.exercises(temp);
+        Path home = recorded.open(source, temp, content);
+        List<String> lost = new ArrayList<>();
+
+        for (String command : List.of("stats", "plan", "today")) {
+            String now = RecordedVersion.run(home, content, command, "--json").out();
+            JsonNode then = without(DROPPED, recorded.json(command + ".json"));
+            assertThat(fields(new ObjectMapper().readTree(now), "")).containsAll(fields(then, ""));
+            RecordedJson.differences(command.equals("stats") ? then : withoutChoices(then), now)
+                    .forEach(difference -> lost.add(command + ": " + difference));
+        }
+        if (format < 223) {
+            // A file where the judge needs a folder: it can't open, and only later pages need it.
+            Files.createFile(home.resolve("cache"));
+        }
+        try (Server server = Server.start(RecordedVersion.surroundings(home, content), 0)) {
+            var api = new ApiClient(server.address());
+            for (var answer : recorded.json("api.json").properties()) {
+                String now = api.get(answer.getKey()).body();
+                RecordedJson.differences(answer.getValue(), now)
+                        .forEach(difference -> lost.add(answer.getKey() + ": " + difference));
+            }
+            if (format >= 226) {
+                lost.addAll(changedVotes(api, recorded.json("votes.json")));
+            }
+            String address = "";
+            String page = "";
+            for (String line : recorded.text("pages.txt").split("\n")) {
+                if (line.startsWith("/")) {
+                    address = MOVED.getOrDefault(line, line);
+                    page = textOfAllPages(api, address);
+                    for (String behind : BEHIND_TILES.getOrDefault(address, List.of())) {
+                        page += textOfAllPages(api, behind);
+                    }
+                } else if (movedToToday(address).contains(line.strip())) {
+                    if (!page.contains(line.strip())
+                            && !textOfAllPages(api, "/today").contains(line.strip())) {
+                        lost.add("neither " + address + " nor Today shows: " + line.strip());
+                    }
+                } else if (!page.contains(line.strip()) && !line.strip().equals(PREVIEWS.get(address))) {
+                    lost.add(address + " doesn't show: " + line.strip());
+                }
+            }
+        }
+
+        assertThat(lost).isEmpty();
+        assertThat(entriesOfTheSameTime(home)).isZero();
+    }
+
+    /// A debrief now has the next step for its own weakness, a hands-on exercise leads to another of its type, and
+    /// a loop's page has none.
+    private static List<String> movedToToday(String address) {
+        boolean isResult =
+                address.matches("/interview/session/\\w+|/(?:design|drill|reviews|capacity)/[\\w-]+/\\w+|/mocks/\\w+")
+                        || address.matches("(?:/[a-z]+/[\\w-]+)?/submissions/\\w+");
+        return isResult ? List.of("Typed too late", "Nov 27") : MOVED_TO_TODAY.getOrDefault(address, List.of());
+    }
+
+    /// Compares whole votes, because every "No vote" contains a "No".
+    static List<String> changedVotes(ApiClient api, JsonNode votes) throws Exception {
+        List<String> changed = new ArrayList<>();
+        for (var vote : votes.properties()) {
+            Matcher heading = VOTE.matcher(page(api, vote.getKey()));
+            String now =
+                    heading.find() ? RecordedVersion.readable(heading.group(1)).strip() : "missing";
+            if (!now.equals(reworded(vote.getValue().asText()))) {
+                changed.add(vote.getKey() + " was " + vote.getValue() + " and is " + now);
+            }
+        }
+        return changed;
+    }
+
+    private static String reworded(String vote) {
+        return vote.replace("No vote yet", "Not graded yet").replace("no vote yet", "not graded yet");
+    }
+
+    /// Such as `/days/sessions/title`.
+    private static Set<String> fields(JsonNode json, String path) {
+        var fields = new TreeSet<String>();
+        if (json.isArray()) {
+            json.forEach(element -> fields.addAll(fields(element, path)));
+        }
+        for (var field : json.properties()) {
+            fields.add(path + "/" + field.getKey());
+            fields.addAll(fields(field.getValue(), path + "/" + field.getKey()));
+        }
+        return fields;
+    }
+
+    /// Later planners choose other exercises. Version 200 also counted too few solved problems, because it skipped
+    /// those that its plans left out.
+    private static JsonNode withoutChoices(JsonNode plan) {
+        return without(List.of("sessions", "minutes", "planned", "expectedExercises", "actualExercises"), plan);
+    }
+
+    /// A copy without these fields, at any depth.
+    static JsonNode without(List<String> fields, JsonNode json) {
+        JsonNode rest = json.deepCopy();
+        for (String field : fields) {
+            while (rest.findParent(field) instanceof ObjectNode parent) {
+                parent.remove(field);
+            }
+        }
+        return rest;
+    }
+
+    /// An import would take the second for a copy of the first if they have the same content. Leaves out the rows
+    /// of an undone merge: their tombstones share their time, and neither is ever exported.
+    private static int entriesOfTheSameTime(Path home) throws Exception {
+        try (var connection = DriverManager.getConnection("jdbc:sqlite:" + home.resolve("onsite.db"));
+                var statement = connection.createStatement();
+                var same = statement.executeQuery("""
+                        select count(*) - count(distinct json_array(person, kind, id, at)) from entries
+                        where cast(rowid as text) not in (select id from entries where kind = 'undone')
+                        """)) {
+            return same.getInt(1);
+        }
+    }
+
+    /// Follows a long list's Next links.
+    private static String textOfAllPages(ApiClient api, String address) throws Exception {
+        String html = page(api, address);
+        Matcher next = NEXT_PAGE.matcher(html);
+        String rest = next.find() ? textOfAllPages(api, next.group(1).replace("&amp;", "&")) : "";
+        return RecordedVersion.readable(html) + rest;
+    }
+
+    /// Follows redirects, as a browser does.
+    static String page(ApiClient api, String address) throws Exception {
+        HttpResponse<String> response = api.get(address);
+        while (response.headers().firstValue("Location").isPresent()) {
+            String next = response.headers().firstValue("Location").orElseThrow();
+            response = api.get(next.replace(api.address(), ""));
+        }
+        return response.body();
+    }
+}

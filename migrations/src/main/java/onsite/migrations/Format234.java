@@ -1,0 +1,62 @@
+package onsite.migrations;
+
+import java.sql.Connection;
+import onsite.migrations.designs.DesignConversion;
+import onsite.migrations.json.Database;
+import onsite.migrations.json.Journal;
+import onsite.migrations.records.Judgements;
+import onsite.migrations.records.MockEvents;
+import onsite.migrations.records.PayRecords;
+import onsite.migrations.records.SessionEvents;
+import onsite.migrations.records.SmallRecords;
+import onsite.migrations.rounds.Readings;
+import onsite.migrations.rounds.RoundConversion;
+import org.flywaydb.core.api.MigrationVersion;
+import org.flywaydb.core.api.migration.Context;
+import org.flywaydb.core.api.migration.JavaMigration;
+import org.jspecify.annotations.Nullable;
+
+/// Gives every record one shape, and stores what older rules said about finished rounds.
+record Format234(Exercises exercises) implements JavaMigration {
+    static final int VERSION = 234;
+
+    @Override
+    public MigrationVersion getVersion() {
+        return MigrationVersion.fromVersion(String.valueOf(VERSION));
+    }
+
+    @Override
+    public String getDescription() {
+        return "one format inside";
+    }
+
+    @Override
+    public @Nullable Integer getChecksum() {
+        return null;
+    }
+
+    @Override
+    public boolean canExecuteInTransaction() {
+        return true;
+    }
+
+    @Override
+    public void migrate(Context context) {
+        convert(context.getConnection());
+    }
+
+    void convert(Connection connection) {
+        var database = new Database(connection);
+        database.rewriteJudgements(Judgements.KINDS, Judgements::convert);
+        database.rewriteInvitations(MockEvents::plan);
+        for (Journal journal : database.journals()) {
+            SmallRecords.convert(journal);
+            PayRecords.convert(journal);
+            SessionEvents.convert(journal);
+            Readings.convert(journal);
+            new DesignConversion(journal, exercises).run(); // it reads the rounds' old events
+            new RoundConversion(journal, exercises).run();
+            journal.entries("remark").forEach(journal::delete); // they're among the lines now
+        }
+    }
+}

@@ -1,0 +1,112 @@
+package onsite.migrations.rounds;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import onsite.interviewer.SavedLines;
+import onsite.migrations.Exercises;
+import onsite.migrations.json.Database;
+import onsite.migrations.json.Journal;
+import onsite.migrations.json.Json;
+import onsite.migrations.records.MockEvents;
+
+/// Converts one person's mock rounds and loops.
+public record RoundConversion(Journal journal, Exercises exercises) {
+    public void run() {
+        journal.sessions("session").forEach((id, entries) -> {
+            if (entries.getFirst().body().path("kind").asText().matches("[a-z]+")) {
+                convert(id, entries);
+            }
+        });
+    }
+
+    private void convert(String id, List<Journal.Entry> entries) {
+        List<OldRound.Event> events = entries.stream()
+                .map(RoundConversion::event)
+                .flatMap(Optional::stream)
+                .toList();
+        if (events.size() < entries.size()) {
+            return; // its first event is damaged
+        }
+        if (events.getFirst().kind().equals("round")) {
+            var round = new OldRound(id, events);
+            settle(round, events.getFirst().body());
+            if (!round.beganWithConversations() || round.hasUnspokenReplies()) {
+                events.stream()
+                        .filter(event -> event.kind().equals("ended"))
+                        .forEach(end -> end.body().put("retraceable", false));
+            }
+            round.items().forEach(item -> Database.attempt(() -> storeLines(round, item)));
+            if (round.isUnderOldRules()) {
+                var _ = Database.attempt(() -> storeResult(round));
+            }
+        }
+        for (int i = 0; i < entries.size(); i++) {
+            ObjectNode happened = Json.object().set("body", events.get(i).body());
+            journal.replace(
+                    entries.get(i),
+                    happened.put("kind", MockEvents.name(events.get(i).kind())));
+        }
+    }
+
+    /// Later events are known by their position, so one that's unreadable becomes one that has no effect.
+    private static Optional<OldRound.Event> event(Journal.Entry entry) {
+        String kind = entry.body().path("kind").asText();
+        JsonNode old = entry.body().path("body");
+        return Database.attempt(() -> new OldRound.Event(kind, MockEvents.body(kind, old), old, entry.at()))
+                .or(() -> Set.of("round", "loop", "link").contains(kind)
+                        ? Optional.empty()
+                        : Optional.of(new OldRound.Event("item", Json.object().put("item", -1), old, entry.at())));
+    }
+
+    /// A round that was still open in format 229 went on under today's rules. Only the explanation of a coding problem
+    /// went to a reader in format 226.
+    private static void settle(OldRound round, ObjectNode plan) {
+        boolean ownRound = !plan.path("shared").asBoolean();
+        if (!round.endedBefore229()) {
+            plan.put("reader", ownRound);
+            plan.put("binding", ownRound && (round.endedAt().isPresent() || round.beganWithConversations()));
+        } else if (!round.beganWithConversations()) {
+            plan.put(
+                    "reader",
+                    round.needsReader()
+                            || (round.hasReaders() && round.items().stream().anyMatch(OldItem::isProblem)));
+        }
+    }
+
+    /// @return whether the conversation needed converting
+    private boolean storeLines(OldRound round, OldItem item) {
+        var conversation = new OldConversation(journal, exercises, round, item);
+        int events = conversation.events();
+        if (events == 0) {
+            return false;
+        }
+        String id = round.conversation(item);
+        int covered = round.isUnderOldRules() ? Integer.MAX_VALUE : events;
+        Optional<Journal.Entry> stored = journal.entries("lines", id).stream()
+                .filter(entry -> entry.body().path("events").asInt() >= events)
+                .findFirst();
+        if (stored.isEmpty()) {
+            journal.append("lines", id, Json.write(new SavedLines(covered, conversation.lines())), round.startedAt());
+        } else if (round.isUnderOldRules()) {
+            journal.rewrite(stored.get(), lines -> lines.put("events", covered));
+        }
+        return true;
+    }
+
+    /// @return whether it had none, and its exercises still exist
+    private boolean storeResult(OldRound round) {
+        Instant ended = round.endedAt().orElseThrow();
+        var result = new OldResult(journal, exercises, round);
+        boolean isDue = result.hasContent()
+                && journal.entries("round-result", round.id()).stream()
+                        .noneMatch(kept -> kept.body().at("/work/ended").asLong() == ended.toEpochMilli());
+        if (isDue) {
+            journal.append("round-result", round.id(), result.json(), ended);
+        }
+        return isDue;
+    }
+}
