@@ -12,7 +12,7 @@ public final class Bench {
     private static final long SOAK_SEED = 11;
     private static final int SOAK_PROBLEMS = 24;
     private static final List<String> SIZE_PROBLEMS = List.of("two-sum", "coin-change");
-    private static final Duration SIZE_TIME = Duration.ofSeconds(240);
+    private static final Duration SIZE_TIME = Duration.ofMinutes(4);
     private static final String WRONG =
             "class Solution { public int[] twoSum(int[] a, int t) { return new int[] {0, 1}; } }";
 

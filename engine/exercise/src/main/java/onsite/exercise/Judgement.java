@@ -235,16 +235,8 @@ public record Judgement(
                 abridgedFrom);
     }
 
-    public Judgement withFailure(Failure other) {
-        return with(Optional.of(other), cases, diagnostics, abridgedFrom);
-    }
-
     public Judgement withCases(List<CaseResult> others) {
         return with(failure, others, diagnostics, abridgedFrom);
-    }
-
-    public Judgement withDiagnostics(List<CompilerMessage> others) {
-        return with(failure, cases, others, abridgedFrom);
     }
 
     private Judgement with(

@@ -10,7 +10,6 @@ import onsite.rubrics.Turn.Probe;
 
 /// Everything that the interviewer's next line in a question round depends on, except for the candidate's message.
 ///
-
 /// @param left on the round's clock; negative in overtime
 /// @param earlierStories those that the candidate told before in this round
 /// @param heardInLoop the probes so far in the whole loop, or in a round of its own

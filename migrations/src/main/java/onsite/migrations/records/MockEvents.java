@@ -26,7 +26,7 @@ public final class MockEvents {
     private static final Function<JsonNode, JsonNode> SUBMISSION =
             Shape.only(id -> id.asText().matches("[0-9a-z]{16,40}"));
     private static final Function<JsonNode, JsonNode> INTEGER = Shape.only(JsonNode::isInt);
-    private static final Function<JsonNode, JsonNode> TEXT = text -> TextNode.valueOf(text.asText());
+
     private static final Function<JsonNode, JsonNode> GRADE = Shape.oneOf(Grade.class);
 
     private MockEvents() {}
@@ -65,7 +65,7 @@ public final class MockEvents {
             case "graded" ->
                 event.required("grades", MockEvents::grades)
                         .texts("by")
-                        .optional("remark", TEXT)
+                        .optional("remark", MockEvents::text)
                         .json();
             case "extra" -> event.required("problem", MockEvents::item).json();
             case "retried" ->
@@ -169,7 +169,7 @@ public final class MockEvents {
                 .integers(-1, "minutes", "questions")
                 .integers(0, "talkMinutes")
                 .flags("veto", "traced")
-                .optional("onlyFor", TEXT)
+                .optional("onlyFor", MockEvents::text)
                 .list("also", MockEvents::type)
                 .lists("difficulties", "lookedFor", "gaps")
                 .list("exercises", each -> exercise(each).texts("difficulty").json())
@@ -212,5 +212,9 @@ public final class MockEvents {
                 .texts("about", "value", "detail")
                 .required("evidence", Shape.only(JsonNode::isObject))
                 .json();
+    }
+
+    private static JsonNode text(JsonNode old) {
+        return TextNode.valueOf(old.asText());
     }
 }

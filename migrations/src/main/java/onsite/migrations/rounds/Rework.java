@@ -11,8 +11,8 @@ import onsite.codebase.diff.MultiFileDiff;
 import onsite.migrations.json.Journal;
 import onsite.migrations.json.Json;
 
-public /// Counts the lines of earlier code that a stage made the candidate rewrite.
-final class Rework {
+/// Counts the lines of earlier code that a stage made the candidate rewrite.
+public final class Rework {
     /// Captures the indentation of the first class's first member.
     private static final Pattern MEMBER = Pattern.compile("(?m)^(?:\\w+ )*class .*\\R(?:\\S*\\R)*([ \\t]+)\\S");
 

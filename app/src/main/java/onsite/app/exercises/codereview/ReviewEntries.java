@@ -2,10 +2,10 @@ package onsite.app.exercises.codereview;
 
 import onsite.app.platform.store.JournalEntryKind;
 import onsite.app.platform.store.JournalEntryKind.Trait;
-/// The kinds of journal entries that hold reviews of programs, and of pull requests.
 import onsite.codebase.change.ChangeEvent;
 import onsite.codebase.review.ReviewEvent;
 
+/// The kinds of journal entries that hold reviews of programs, and of pull requests.
 public final class ReviewEntries {
     public static final JournalEntryKind<ReviewEvent> KIND =
             JournalEntryKind.of("code-review", ReviewEvent.class, Trait.COUNTED_BY_ID);

@@ -2,9 +2,9 @@ package onsite.app.exercises.incident;
 
 import onsite.app.platform.store.JournalEntryKind;
 import onsite.app.platform.store.JournalEntryKind.Trait;
-/// The kind of journal entry that holds a drill.
 import onsite.incident.shift.ShiftEvent;
 
+/// The kind of journal entry that holds a drill.
 public final class ShiftEntries {
     /// A drill or a capacity exercise.
     public static final JournalEntryKind<ShiftEvent> KIND =

@@ -8,7 +8,6 @@ import onsite.app.platform.store.JournalEntryKind.Trait;
 import onsite.app.platform.store.SubmissionId;
 import onsite.coach.memory.Rating;
 import onsite.exercise.ExerciseId;
-import onsite.exercise.Verdict;
 
 /// One practice attempt at an exercise.
 ///
@@ -60,12 +59,6 @@ public record PracticeEntry(
                 NOT_JUDGED,
                 Duration.ZERO,
                 at);
-    }
-
-    /// Turns an imported solution that doesn't compile here into the candidate's word. It may need their other files,
-    /// or another signature, so the error says nothing about whether they solved the problem.
-    public PracticeEntry unjudgedIfMisfit() {
-        return wasImported() && reason.equals(Verdict.COMPILE_ERROR.code()) ? unjudged() : this;
     }
 
     /// The same attempt, solved by the candidate's word.

@@ -14,7 +14,7 @@ enum Retries {
     /// The candidate is waiting for the interviewer.
     INTERACTIVE(2, Duration.ofSeconds(10)),
     /// Outlasts a limit on requests per minute, even if the provider doesn't say how long to wait.
-    BACKGROUND(6, Duration.ofSeconds(120));
+    BACKGROUND(6, Duration.ofMinutes(2));
 
     private static final Set<Integer> BUSY = Set.of(429, 503, 529);
     private static final int BROKEN_RETRIES_MAX = 2;

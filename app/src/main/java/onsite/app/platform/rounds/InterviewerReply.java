@@ -11,7 +11,6 @@ import onsite.interviewer.TurnResult;
 /// The interviewer's reply, stored with the candidate's message. The components are the stored fields.
 ///
 /// @param facts the numbers of the prepared questions that it answers
-
 /// @param model that worded it; empty for the built-in interviewer
 /// @param failure why the model in Setup didn't decide; may be empty
 /// @param correctable whether the candidate may turn the message from a question into an explanation, or back

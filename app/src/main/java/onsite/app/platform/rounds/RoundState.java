@@ -17,7 +17,6 @@ import onsite.exercise.interview.RoundType;
 
 /// The state of a round, rebuilt from its events.
 ///
-
 /// @param item the index of the current exercise
 /// @param runningSince empty while it's paused, and after its end
 /// @param retraceable see [MockEvent.Ended]

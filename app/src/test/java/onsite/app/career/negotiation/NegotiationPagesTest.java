@@ -201,9 +201,9 @@ class NegotiationPagesTest {
             new ExportArchive(to, to.journal(), (_, _, _) -> Optional.empty())
                     .read(new ByteArrayInputStream(out.toByteArray()), "export.json");
 
-            assertThat(new SessionEventLog(to.journal(), NegotiationEntries.KIND).latest(5))
+            assertThat(new SessionEventLog<>(to.journal(), NegotiationEntries.KIND).latest(5))
                     .isNotEmpty()
-                    .isEqualTo(new SessionEventLog(from.journal(), NegotiationEntries.KIND).latest(5));
+                    .isEqualTo(new SessionEventLog<>(from.journal(), NegotiationEntries.KIND).latest(5));
         }
     }
 

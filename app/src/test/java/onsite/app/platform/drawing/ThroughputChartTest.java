@@ -37,8 +37,8 @@ class ThroughputChartTest {
     }
 
     @Test
-    void anOutcomeOfAnEarlierVersionShowsItsSuccesses() throws JsonProcessingException {
-        ThroughputChart chart = ThroughputChart.of(stored(""));
+    void anOutcomeWithoutItsFailuresShowsItsSuccesses() throws JsonProcessingException {
+        ThroughputChart chart = ThroughputChart.of(stored(", \"sent\": [], \"failed\": []"));
         assertThat(chart.served()).isNotEmpty();
         assertThat(chart.sent() + chart.failed()).isEmpty();
     }

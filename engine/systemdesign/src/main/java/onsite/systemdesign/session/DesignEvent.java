@@ -24,7 +24,6 @@ public sealed interface DesignEvent {
     /// @param design the interview's slug
     /// @param numbers as `ScaleRandomizer.text` writes them
     /// @param groundwork whether an estimate has to come from the interview's numbers
-
     /// @param round the id of the mock round; empty for a repair
     /// @param drawing the earlier design that this session repairs, or empty
     /// @param dive the deep dive that the earlier design failed, or empty

@@ -23,7 +23,7 @@ import onsite.app.platform.store.erasure.Erasure;
 /// Undoes the import of an export.
 ///
 /// For each entry, it appends the earlier version or a tombstone, and marks both that and the imported rows as
-/// [JournalEntryKind#UNDONE]. Exports and imports ignore marked rows. So the file can be imported again, and the undo
+/// `undone`. Exports and imports ignore marked rows. So the file can be imported again, and the undo
 /// never reaches the computer that the file came from.
 public final class MergeUndo {
     /// A mark of [MergeUndo], keyed by a row's number or a submission's id. Never exported.
