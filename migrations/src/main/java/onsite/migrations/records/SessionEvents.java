@@ -9,8 +9,6 @@ import java.util.function.UnaryOperator;
 import onsite.catalog.file.Sha256Builder;
 import onsite.codebase.assisted.TestRun;
 import onsite.codebase.assisted.round.HiddenTestReplay;
-import onsite.exercise.KebabCaseEnum;
-import onsite.incident.shift.ShiftEvent;
 import onsite.migrations.json.Database;
 import onsite.migrations.json.Fields;
 import onsite.migrations.json.Journal;
@@ -128,8 +126,10 @@ public final class SessionEvents {
             case "Unpin" -> event.texts("key");
             case "Tell" -> event.texts("text").words("about").optionalNumbers("next");
             case "End" -> {
-                KebabCaseEnum.of(ShiftEvent.Ending.class, event.take("why"))
-                        .ifPresent(why -> event.set("why", TextNode.valueOf(why.id())));
+                String why = event.take("why");
+                if (why.matches("held|stopped|left|interrupted|busy|broken")) {
+                    event.set("why", TextNode.valueOf(why));
+                }
                 yield event.optionalTexts("text");
             }
             case "Cause" -> event.texts("where", "what", "since");
