@@ -21,6 +21,7 @@ import onsite.app.ApiClient;
 import onsite.app.RecordedVersion;
 import onsite.app.RecordedVersion.Source;
 import onsite.app.Server;
+import onsite.migrations.records.Judgements;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -123,7 +124,7 @@ class KeptFactsTest {
             var api = new ApiClient(server.address());
             for (var answer : recorded.json("api.json").properties()) {
                 String now = api.get(answer.getKey()).body();
-                RecordedJson.differences(answer.getValue(), now)
+                RecordedJson.differences(withEvidence(answer.getValue()), now)
                         .forEach(difference -> lost.add(answer.getKey() + ": " + difference));
             }
             if (format >= 226) {
@@ -151,6 +152,15 @@ class KeptFactsTest {
 
         assertThat(lost).isEmpty();
         assertThat(entriesOfTheSameTime(home)).isZero();
+    }
+
+    /// Evidence used to be text in other fields of a judgement, and now has its own.
+    private static JsonNode withEvidence(JsonNode answer) {
+        String kind = answer.path("problem").asText().split(":", 2)[0];
+        if (answer.has("cases") && Judgements.KINDS.contains(kind)) {
+            Judgements.convert(kind, (ObjectNode) answer);
+        }
+        return answer;
     }
 
     /// A debrief now has the next step for its own weakness, a hands-on exercise leads to another of its type, and

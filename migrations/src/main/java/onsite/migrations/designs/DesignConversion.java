@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import onsite.coach.session.SessionScore;
 import onsite.exercise.Slug;
 import onsite.interviewer.SavedLines;
@@ -91,7 +92,11 @@ public record DesignConversion(Journal journal, Exercises exercises) {
         over.points = String.valueOf(Marks.of(over).points());
         ObjectNode measure = Json.object().put("type", "Measure");
         measure.putArray("needless");
-        journal.append("design-interview", id, measure.set("outcomes", Json.write(over.measured)), over.latest());
+        ObjectNode outcomes = measure.putObject("outcomes");
+        // The order of `busy` differs from run to run.
+        over.measured.forEach((fault, outcome) -> outcomes.set(
+                fault, ((ObjectNode) Json.write(outcome)).set("busy", Json.write(new TreeMap<>(outcome.busy())))));
+        journal.append("design-interview", id, measure, over.latest());
         journal.append(
                 "design-interview", id, Json.object().put("type", "End").put("points", over.points), over.latest());
     }
