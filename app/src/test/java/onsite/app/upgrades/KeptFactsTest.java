@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -155,10 +156,15 @@ class KeptFactsTest {
     }
 
     /// Evidence used to be text in other fields of a judgement, and now has its own.
-    private static JsonNode withEvidence(JsonNode answer) {
+    private static JsonNode withEvidence(JsonNode answer) throws IOException {
         String kind = answer.path("problem").asText().split(":", 2)[0];
-        if (answer.has("cases") && Judgements.KINDS.contains(kind)) {
+        // Most records leave out the cases.
+        if (kind.equals("kata") || (answer.has("cases") && Judgements.KINDS.contains(kind))) {
             Judgements.convert(kind, (ObjectNode) answer);
+        } else if (kind.equals("integration") && answer.at("/failure/smallest") instanceof ObjectNode smallest) {
+            JsonNode shortest =
+                    new ObjectMapper().readTree(smallest.remove("input").asText());
+            answer.withObject("/evidence").set("shortest", shortest);
         }
         return answer;
     }
