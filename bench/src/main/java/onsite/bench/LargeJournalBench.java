@@ -150,7 +150,7 @@ record LargeJournalBench(Path root, Path home, GeneratedJournal data, TargetComp
         empty();
         double withoutData = firstPage();
         fill(data);
-        table.row("size on disk", (Files.size(database()) >> 20) + " MB", "", true);
+        System.err.println("size on disk: " + (Files.size(database()) >> 20) + " MB");
         double withData = firstPage();
         table.row(
                 "first page after a start (`/today`)",
