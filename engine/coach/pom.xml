@@ -13,6 +13,7 @@
   </properties>
   <dependencies>
     <dependency><groupId>onsite</groupId><artifactId>exercise</artifactId></dependency>
+    <dependency><groupId>onsite</groupId><artifactId>debrief</artifactId></dependency>
     <dependency><groupId>onsite</groupId><artifactId>catalog</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -11,6 +11,7 @@
   <dependencies>
     <dependency><groupId>onsite</groupId><artifactId>exercise</artifactId></dependency>
     <dependency><groupId>onsite</groupId><artifactId>coach</artifactId></dependency>
+    <dependency><groupId>onsite</groupId><artifactId>debrief</artifactId></dependency>
     <dependency><groupId>onsite</groupId><artifactId>rubrics</artifactId></dependency>
   </dependencies>
 </project>

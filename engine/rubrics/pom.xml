@@ -10,6 +10,7 @@
   <artifactId>rubrics</artifactId>
   <dependencies>
     <dependency><groupId>onsite</groupId><artifactId>exercise</artifactId></dependency>
+    <dependency><groupId>onsite</groupId><artifactId>debrief</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId></dependency>
   </dependencies>

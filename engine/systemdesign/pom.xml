@@ -16,6 +16,7 @@
     <dependency><groupId>onsite</groupId><artifactId>catalog</artifactId></dependency>
     <dependency><groupId>onsite</groupId><artifactId>coach</artifactId></dependency>
     <dependency><groupId>onsite</groupId><artifactId>objectdesign</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>onsite</groupId><artifactId>debrief</artifactId></dependency>
     <dependency><groupId>onsite</groupId><artifactId>rubrics</artifactId></dependency>
     <dependency><groupId>onsite</groupId><artifactId>interviewer</artifactId></dependency>
     <dependency><groupId>onsite</groupId><artifactId>localmodels</artifactId></dependency>

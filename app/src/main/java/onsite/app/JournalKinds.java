@@ -8,8 +8,6 @@ import onsite.app.exercises.assisted.AssistedEntries;
 import onsite.app.exercises.codereview.ReviewEntries;
 import onsite.app.exercises.incident.ShiftEntries;
 import onsite.app.exercises.systemdesign.DesignEntries;
-import onsite.app.interview.advice.AdviceEntries;
-import onsite.app.interview.advice.KeptAdvice;
 import onsite.app.interview.loops.KeptDecision;
 import onsite.app.interview.mock.CodeSnapshots;
 import onsite.app.platform.attempts.HintLog;
@@ -27,9 +25,9 @@ import onsite.app.platform.pasted.PastedQuestion;
 import onsite.app.platform.problemlists.PersonalList;
 import onsite.app.platform.registry.CustomExercise;
 import onsite.app.platform.registry.ExerciseNote;
-import onsite.app.platform.rounds.KeptRound;
+import onsite.app.platform.rounds.DebriefStore;
+import onsite.app.platform.rounds.KeptMeasurement;
 import onsite.app.platform.rounds.MockEventLog;
-import onsite.app.platform.rounds.ReadingStore;
 import onsite.app.platform.rounds.RoundEntries;
 import onsite.app.platform.rounds.TranscriptStore;
 import onsite.app.platform.schedule.ApplicationConflicts;
@@ -53,8 +51,6 @@ public final class JournalKinds implements JournalSchema {
     @Override
     public List<JournalEntryKind<?>> kinds() {
         return List.of(
-                AdviceEntries.COACHING,
-                AdviceEntries.SELF_REVIEW,
                 ApplicationEntries.SIGNATURE,
                 ApplicationEntries.WIN,
                 ApplicationStore.KIND,
@@ -73,9 +69,9 @@ public final class JournalKinds implements JournalSchema {
                 ImportLog.IMPORTS,
                 ImportLog.MERGES,
                 ImportLog.RETRACTIONS,
-                KeptAdvice.KIND,
                 KeptDecision.KIND,
-                KeptRound.KIND,
+                KeptMeasurement.KIND,
+                DebriefStore.KIND,
                 LessonEntries.KIND,
                 MergeUndo.MARKS,
                 MockEventLog.KIND,
@@ -89,10 +85,9 @@ public final class JournalKinds implements JournalSchema {
                 PersonalList.KIND,
                 PracticeEntry.KIND,
                 PracticeEntryLog.CORRECTIONS,
-                ReadingStore.KIND,
+                DebriefStore.COACH,
                 ReviewEntries.KIND,
                 ReviewEntries.PULL_REQUESTS,
-                RoundEntries.ADVICE,
                 RoundEntries.LINES,
                 RoundEntries.SESSION_SCORE,
                 ShiftEntries.KIND,

@@ -16,6 +16,8 @@ import onsite.app.career.negotiation.CounterOfferPages;
 import onsite.app.career.negotiation.NegotiationPages;
 import onsite.app.career.offers.OfferPages;
 import onsite.app.career.offers.PayPages;
+import onsite.app.career.stories.StorySubjects;
+import onsite.app.exercises.codereview.CommentSubjects;
 import onsite.app.exercises.coding.CatalogRoutes;
 import onsite.app.exercises.coding.DebuggerRoutes;
 import onsite.app.exercises.coding.DraftRoutes;
@@ -26,12 +28,18 @@ import onsite.app.exercises.coding.pasting.PastedProblemPages;
 import onsite.app.exercises.incident.CapacityPages;
 import onsite.app.exercises.incident.DrillPages;
 import onsite.app.exercises.incident.RunningShopRegistry;
+import onsite.app.exercises.incident.ShiftSubjects;
 import onsite.app.exercises.systemdesign.DesignRooms;
 import onsite.app.exercises.systems.CachePatternPages;
 import onsite.app.exercises.systems.LiveSystemRegistry;
 import onsite.app.exercises.systems.SystemPages;
-import onsite.app.interview.advice.AdviceService;
-import onsite.app.interview.advice.CoachingPages;
+import onsite.app.interview.debrief.DebriefRoutes;
+import onsite.app.interview.debrief.JudgeTools;
+import onsite.app.interview.debrief.RoundDebriefs;
+import onsite.app.interview.debrief.RoundSubjects;
+import onsite.app.interview.feedback.FeedbackPages;
+import onsite.app.interview.feedback.FeedbackService;
+import onsite.app.interview.feedback.ModelFeedback;
 import onsite.app.interview.friend.LocalNetworkSharing;
 import onsite.app.interview.friend.SharedRoundPages;
 import onsite.app.interview.loops.InterviewerPages;
@@ -43,20 +51,17 @@ import onsite.app.interview.mock.DraftJudge;
 import onsite.app.interview.mock.MockContext;
 import onsite.app.interview.mock.MockSessionService;
 import onsite.app.interview.mock.RoomPresenceRegistry;
-import onsite.app.interview.reading.ReadingPages;
-import onsite.app.interview.reading.ReadingService;
-import onsite.app.interview.reading.ServerReader;
-import onsite.app.interview.retry.RetryRoutes;
 import onsite.app.interview.room.InterviewPages;
 import onsite.app.interview.room.RoundActionRoutes;
 import onsite.app.interview.room.RoundCodeRoutes;
 import onsite.app.interview.room.RoundPanels;
 import onsite.app.interview.speech.AudioBuffers;
+import onsite.app.interview.speech.RehearsalSubjects;
+import onsite.app.interview.speech.RoundSpeech;
 import onsite.app.interview.speech.SpeakingPages;
-import onsite.app.interview.storyreview.StoryReviewPages;
 import onsite.app.interview.tutor.TutorJudge;
 import onsite.app.interview.tutor.TutorRoutes;
-import onsite.app.platform.answers.RoomAnswerSource;
+import onsite.app.platform.answers.SubjectSource;
 import onsite.app.platform.command.CommandContext;
 import onsite.app.platform.completion.LibraryRoutes;
 import onsite.app.platform.context.AppContext;
@@ -174,9 +179,9 @@ record RouteTableFactory(
         Function<AppContext, MockContext> mocksOf =
                 app -> new MockContext(app, context.features(), formats, sessions, live, drafts, shared::canRun);
         var jobs = new BackgroundRequests();
-        var adviceServices = new SingleEntryCache<AdviceService>();
-        Function<AppContext, AdviceService> adviceOf =
-                app -> adviceServices.of(jobs, _ -> adviceService(mocksOf.apply(app), jobs));
+        var debriefs = new SingleEntryCache<RoundDebriefs>();
+        Function<AppContext, RoundDebriefs> debriefsOf =
+                app -> debriefs.of(jobs, _ -> debriefs(mocksOf.apply(app), jobs));
         var app = new AppContext(
                 content,
                 store,
@@ -186,7 +191,7 @@ record RouteTableFactory(
                         .steps(deployment.homework(
                                 store, person, practice.of(person).exercises()))),
                 person -> sessions.of(person).ownRooms(),
-                new RoundPanels(mocksOf, adviceOf),
+                new RoundPanels(mocksOf, debriefsOf),
                 new ExerciseSearch(),
                 models,
                 new QuestionMatcher(models),
@@ -203,18 +208,28 @@ record RouteTableFactory(
         MockContext mocks = mocksOf.apply(app);
         var drills = new DrillPages(app, shops);
         var table = new RouteTable(
-                routes(app, mocks, adviceOf.apply(app), drills, readiness, plans, lists),
+                routes(app, mocks, debriefsOf.apply(app), drills, readiness, plans, lists),
                 (request, problem) -> app.show(request, "platform/web/error", problem.title(), Section.NONE, problem));
-        return new Site(table, person -> keepResults(mocks, adviceOf.apply(app), drills, person));
+        return new Site(table, person -> keepResults(mocks, drills, person));
     }
 
-    private AdviceService adviceService(MockContext mocks, BackgroundRequests jobs) {
-        List<RoomAnswerSource> rooms = List.of(new DesignRooms(mocks.app()));
-        var readings = new ReadingService(mocks.app(), SubjectSourceRegistry.of(mocks, rooms, recordings));
-        return new AdviceService(new ServerReader(readings, jobs), rooms);
+    private RoundDebriefs debriefs(MockContext mocks, BackgroundRequests jobs) {
+        AppContext app = mocks.app();
+        var rounds = new RoundSubjects(
+                mocks,
+                List.of(new DesignRooms(app)),
+                new RoundSpeech(app, recordings),
+                new JudgeTools(new TutorJudge(submissions, shared, mocks.drafts(), app.sideTasks())));
+        List<SubjectSource> sources = List.of(
+                rounds,
+                new StorySubjects(app),
+                new RehearsalSubjects(app),
+                new ShiftSubjects(app),
+                new CommentSubjects(app));
+        return new RoundDebriefs(rounds, new ModelFeedback(new FeedbackService(app, sources), jobs));
     }
 
-    private void keepResults(MockContext mocks, AdviceService advice, DrillPages drills, PersonId person) {
+    private void keepResults(MockContext mocks, DrillPages drills, PersonId person) {
         Journal journal = store.journal(person);
 
         if (RoundEntries.hasUnscoredSessions(journal)) {
@@ -222,14 +237,14 @@ record RouteTableFactory(
             context.features().forEach(feature -> feature.keepScores(mocks.app(), user));
             drills.keepScores(user);
         }
-        new RoundKeeper(mocks, advice, person).keepAll();
+        new RoundKeeper(mocks, person).keepAll();
     }
 
     /// Every route of the server. Each feature adds those of its exercises.
     private List<Routes> routes(
             AppContext app,
             MockContext mocks,
-            AdviceService advice,
+            RoundDebriefs debriefs,
             DrillPages drills,
             PerPersonCache<InterviewLoopReadiness> readiness,
             PerPersonCache<StudyPlanService> plans,
@@ -265,18 +280,16 @@ record RouteTableFactory(
                 new LessonPages(app, context.features()),
                 new SystemPages(app, systems),
                 new CachePatternPages(app, systems),
-                new InterviewPages(mocks, advice),
+                new InterviewPages(mocks, debriefs),
                 new RoundActionRoutes(mocks),
                 new RoundCodeRoutes(mocks),
                 new MockPages(mocks),
                 new InterviewerPages(mocks),
-                new ReadingPages(advice.reader()),
-                new CoachingPages(mocks, advice),
-                new RetryRoutes(mocks, advice),
-                new StoryReviewPages(mocks, advice),
+                new FeedbackPages(debriefs.model()),
+                new DebriefRoutes(mocks, debriefs.subjects()),
                 new TutorRoutes(
-                        app, context.features(), new TutorJudge(submissions, shared, mocks.drafts(), app.sideTasks())),
-                new BriefingRoutes(mocks, advice),
+                        app, context.features(), debriefs.subjects().judge().judge()),
+                new BriefingRoutes(mocks, debriefs.model().feedback()),
                 new NegotiationPages(app),
                 new CounterOfferPages(app),
                 new ProgressPages(app, readiness),

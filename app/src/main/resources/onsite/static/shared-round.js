@@ -209,14 +209,6 @@ byId("languages")?.addEventListener("change", (event) => act(`${address}/languag
 
 addEventListener("beforeunload", (event) => !leaving && (!settled() || board?.isSending()) && event.preventDefault());
 
-// Until the interviewer saves the grades, they stay in this browser.
-const grades = `grades${address}`;
-const saved = document.querySelector("[name^='grade.']:checked") !== null;
-for (const radio of saved ? [] : document.querySelectorAll("[name^='grade.']")) radio.checked = browserStore.get(grades)?.[radio.name] === radio.value;
-document.addEventListener("change", ({ target }) => {
-  if (target.name?.startsWith("grade.")) browserStore.set(grades, { ...browserStore.get(grades), [target.name]: target.value });
-});
-
 // The line
 function presence(there) {
   const line = byId("presence");

@@ -156,7 +156,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void coachAndCareerKnowOnlyExercisesAndReadNoFile() {
+    void coachAndCareerKnowOnlyExercisesAndDebriefsAndReadNoFile() {
         classes()
                 .that()
                 .resideInAnyPackage("onsite.coach..", "onsite.career..")
@@ -165,6 +165,7 @@ class ArchitectureTest {
                 .resideInAnyPackage(
                         "onsite.coach..",
                         "onsite.career..",
+                        "onsite.debrief..",
                         "onsite.exercise..",
                         "java.util..",
                         "java.lang..",

@@ -29,6 +29,7 @@ import onsite.objectdesign.DesignStage;
 import onsite.objectdesign.ObjectDesignCatalog;
 import onsite.systemdesign.DesignInterview;
 import onsite.systemdesign.DesignInterviewCatalog;
+import org.jsoup.Jsoup;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -246,18 +247,19 @@ class EndToEndTest {
     }
 
     @Test
-    void aSystemDesignIsSimulatedAndGraded() throws Exception {
+    void aSystemDesignIsSimulatedAndMeasured() throws Exception {
         String sound = """
                 components:
                   web: {kind: service, machines: 2, calls: [links]}
                   links: {kind: database, machines: 2}
                 """;
 
-        assertThat(points(sound.replace("machines: 2", "machines: 1"))).isLessThan(points(sound));
+        assertThat(outcome(sound)).contains("survived");
+        assertThat(outcome(sound.replace("machines: 2", "machines: 1"))).isNotEqualTo(outcome(sound));
     }
 
-    /// Out of 20, after a whole interview with this drawing.
-    private static int points(String drawing) throws Exception {
+    /// The debrief's first line, after a whole interview with this drawing.
+    private static String outcome(String drawing) throws Exception {
         String room = form("/design/url-shortener", Map.of("level", "junior"));
         form(room + "/go", Map.of("step", "estimate"));
         String links = number("([\\d,]+) new links a day", room);
@@ -272,8 +274,7 @@ class EndToEndTest {
         }
         form(room + "/run", Map.of("errors", "0", "latency", "25"));
         form(room + "/end", Map.of());
-        form(room + "/guess", Map.of("guess", "yes"));
-        return Integer.parseInt(number("(\\d+) of 20", room));
+        return Jsoup.parse(api.get(room).body()).expectFirst("#outcome").text();
     }
 
     /// The digits in the pattern's first group, on the page at this address.

@@ -300,8 +300,7 @@ public abstract class ExerciseContract {
     public String endRound(SessionId round) throws Exception {
         clock.pass(Duration.ofMinutes(6));
         post(address(round) + "/end");
-        post(address(round) + "/predict", Map.of("guess", "yes"));
-        return Jsoup.parse(get(address(round))).expectFirst("#score").text();
+        return Jsoup.parse(get(address(round))).expectFirst("#result").text();
     }
 
     public static String address(SessionId round) {

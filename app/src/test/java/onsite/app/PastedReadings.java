@@ -2,9 +2,10 @@ package onsite.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.net.URI;
 import java.net.http.HttpResponse;
 import java.util.Map;
-import onsite.app.interview.reading.ScriptedReader;
+import onsite.app.interview.feedback.ScriptedReader;
 import org.jsoup.Jsoup;
 import org.jsoup.select.Elements;
 
@@ -12,7 +13,13 @@ import org.jsoup.select.Elements;
 public record PastedReadings(ApiClient api) {
     /// @param subject such as `story/ID`
     public String request(String subject) throws Exception {
-        String page = api.get("/read/" + subject).body();
+        HttpResponse<String> response = api.get("/read/" + subject);
+        while (response.statusCode() == 303) {
+            response =
+                    api.get(URI.create(response.headers().firstValue("Location").orElseThrow())
+                            .getPath());
+        }
+        String page = response.body();
         Elements request = Jsoup.parse(page).select("pre#request");
         assertThat(request).as(page).hasSize(1);
         return request.getFirst().wholeText();

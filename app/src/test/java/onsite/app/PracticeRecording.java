@@ -156,23 +156,16 @@ final class PracticeRecording {
         candidate.send(first + "/notes", Map.of("item", "2", "text", "The outage in May"));
         clock.pass(Duration.ofMinutes(5));
         candidate.send(first + "/end", Map.of());
-        candidate.send(first + "/predict", Map.of("guess", "yes"));
-        candidate.grade(first, first + "/grade", Map.of(), "yes", "no");
-        candidate.grade(
-                interviewer,
-                interviewer + "/grade",
-                Map.of("round", "1", "remark", "Explains well, tests late"),
-                "yes",
-                "strong-yes",
-                "no");
+
+        candidate.send(
+                interviewer + "/grade", Map.of("round", "1", "grade", "yes", "remark", "Explains well, tests late"));
 
         clock.set("2026-11-07T10:00:00Z");
         String second = begin(loop + "/rounds/2");
         candidate.send(second + "/hint", Map.of("item", "0"));
         candidate.solve(second, 0, "accepted/solution.go");
         candidate.send(second + "/end", Map.of());
-        candidate.send(second + "/predict", Map.of("guess", "strong-yes"));
-        candidate.grade(second, second + "/grade", Map.of(), "yes");
+
         String third = begin(loop + "/rounds/3");
         clock.pass(Duration.ofMinutes(6));
         candidate.send(third + "/pause", Map.of());

@@ -14,7 +14,6 @@ import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.regex.Pattern;
 import onsite.exercise.Language;
 
@@ -223,20 +222,5 @@ public final class RecordedCandidate {
         try (var events = api.lines("/api/v1/submissions/" + id + "/events").body()) {
             assertThat(events.toList()).contains("event: verdict"); // the last one
         }
-    }
-
-    /// Chooses a grade for each criterion that the page asks about.
-    void grade(String page, String action, Map<String, String> fields, String... grades) throws Exception {
-        Map<String, String> form = new TreeMap<>(fields);
-        Pattern.compile("name=\"(grade\\.[a-z-]+)\"")
-                .matcher(get(page))
-                .results()
-                .map(match -> match.group(1))
-                .distinct()
-                .forEach(criterion -> form.put(criterion, grades[form.size() % grades.length]));
-        if (form.isEmpty()) { // the page asks for one guess
-            form.put("guess", grades[0]);
-        }
-        send(action, form);
     }
 }

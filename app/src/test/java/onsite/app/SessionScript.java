@@ -28,7 +28,7 @@ import onsite.incident.drill.DrillCatalog;
 /// How [SessionContractTest] goes through one type of timed session, on its cheapest exercise.
 @SuppressWarnings("ImmutableEnumChecker") // its maps and entry kinds never change
 public enum SessionScript {
-    CODE_REVIEW("reviews:threads", ReviewEntries.KIND, Map.of("language", "java"), "4 of ", "") {
+    CODE_REVIEW("reviews:threads", ReviewEntries.KIND, Map.of("language", "java"), "4 of ") {
         // Three answers earn a vote. The form for an answer would run the program.
         @Override
         public void work(Candidate candidate, String room) throws Exception {
@@ -56,7 +56,7 @@ public enum SessionScript {
         }
     },
 
-    SYSTEM_DESIGN("design:url-shortener", DesignEntries.KIND, Map.of("level", "junior"), "Done designing", "/guess") {
+    SYSTEM_DESIGN("design:url-shortener", DesignEntries.KIND, Map.of("level", "junior"), "Done designing") {
         @Override
         public void work(Candidate candidate, String room) throws Exception {
             candidate.post(new Form(room + "/go", Map.of("step", "estimate")));
@@ -79,7 +79,7 @@ public enum SessionScript {
         }
     },
 
-    ASSISTED("assisted:payouts", AssistedEntries.KIND, Map.of(), "Explain the code at line 7", "") {
+    ASSISTED("assisted:payouts", AssistedEntries.KIND, Map.of(), "Explain the code at line 7") {
         @Override
         public void work(Candidate candidate, String room) throws Exception {
             candidate.post(new Form(room + "/ask", Map.of("button", "explain", "file", "Payouts.java", "cursor", "7")));
@@ -113,7 +113,7 @@ public enum SessionScript {
         }
     },
 
-    DRILL("drill:every-other-customer", ShiftEntries.KIND, Map.of("talk", "yes"), "key of orders to 7", "/talk/guess") {
+    DRILL("drill:every-other-customer", ShiftEntries.KIND, Map.of("talk", "yes"), "key of orders to 7") {
         @Override
         public void work(Candidate candidate, String room) throws Exception {
             candidate.post(new Form(room + "/talk/do", Map.of("words", "set key of orders to 7")));
@@ -171,21 +171,13 @@ public enum SessionScript {
     private final JournalEntryKind<?> log;
     private final Map<String, String> startForm;
     private final String traceOfWork;
-    private final String guessPath;
 
     /// @param traceOfWork text that the room only shows after [#work]
-    /// @param guessPath empty if the debrief doesn't wait for a guess
-    SessionScript(
-            String exercise,
-            JournalEntryKind<?> log,
-            Map<String, String> startForm,
-            String traceOfWork,
-            String guessPath) {
+    SessionScript(String exercise, JournalEntryKind<?> log, Map<String, String> startForm, String traceOfWork) {
         this.exercise = exercise;
         this.log = log;
         this.startForm = startForm;
         this.traceOfWork = traceOfWork;
-        this.guessPath = guessPath;
     }
 
     /// Starts a session as a mock round of its own, and returns its URL.
@@ -217,10 +209,6 @@ public enum SessionScript {
 
     public String traceOfWork() {
         return traceOfWork;
-    }
-
-    public Optional<String> guessPath() {
-        return Optional.of(guessPath).filter(path -> !path.isEmpty());
     }
 
     /// A session's stored events.

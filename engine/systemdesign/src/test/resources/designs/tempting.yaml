@@ -142,7 +142,7 @@ route-planning:
     hook: {kind: service, machines: 2, calls: [{to: q}]}
     q: {kind: queue, machines: 2, calls: [{to: fetch, wait: false}]}
     fetch: {kind: worker, machines: 2, calls: [{to: provider, timeout: 2s, required: false}, {to: speeds}]}
-    speeds: {kind: storage, machines: 2}
+    speeds: {kind: storage, machines: 2, calls: [{to: engine, wait: false}]}
     provider: {kind: external}
 stay-search:
   loses: flush

@@ -1,12 +1,12 @@
 package onsite.migrations;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Problem;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.RoundType;
-import onsite.exercise.interview.Rubric;
 import onsite.interviewer.Brief;
 import onsite.systemdesign.DesignInterview;
 
@@ -33,8 +33,14 @@ public interface Exercises {
         return Optional.empty();
     }
 
-    /// Empty unless an interviewer follows a script for it.
-    default Optional<Brief> brief(RoundType round, ExerciseId id) {
+    default Optional<String> name(ExerciseId id) {
+        return Optional.empty();
+    }
+
+    /// Empty unless an interviewer follows a script for it, and it has that stage.
+    ///
+    /// @param stage from 1
+    default Optional<Brief> brief(RoundType round, ExerciseId id, int stage) {
         return Optional.empty();
     }
 
@@ -47,8 +53,8 @@ public interface Exercises {
         return Optional.empty();
     }
 
-    /// The criteria by which a friend grades a round.
-    default Optional<Rubric> rubric(RoundType round) {
-        return Optional.empty();
+    /// The files that a bug squash begins with.
+    default Map<String, String> starter(ExerciseId id) {
+        return Map.of();
     }
 }

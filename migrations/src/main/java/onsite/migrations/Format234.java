@@ -1,6 +1,8 @@
 package onsite.migrations;
 
 import java.sql.Connection;
+import java.util.List;
+import onsite.migrations.advice.Debrief;
 import onsite.migrations.designs.DesignConversion;
 import onsite.migrations.json.Database;
 import onsite.migrations.json.Journal;
@@ -9,7 +11,6 @@ import onsite.migrations.records.MockEvents;
 import onsite.migrations.records.PayRecords;
 import onsite.migrations.records.SessionEvents;
 import onsite.migrations.records.SmallRecords;
-import onsite.migrations.rounds.Readings;
 import onsite.migrations.rounds.RoundConversion;
 import org.flywaydb.core.api.MigrationVersion;
 import org.flywaydb.core.api.migration.Context;
@@ -19,6 +20,10 @@ import org.jspecify.annotations.Nullable;
 /// Gives every record one shape, and stores what older rules said about finished rounds.
 record Format234(Exercises exercises) implements JavaMigration {
     static final int VERSION = 234;
+
+    /// The kinds of entries that a measurement and a debrief replace.
+    private static final List<String> REPLACED =
+            List.of("reading", "coaching", "self-review", "advice", "round-result", "round-advice");
 
     @Override
     public MigrationVersion getVersion() {
@@ -53,10 +58,11 @@ record Format234(Exercises exercises) implements JavaMigration {
             SmallRecords.convert(journal);
             PayRecords.convert(journal);
             SessionEvents.convert(journal);
-            Readings.convert(journal);
             new DesignConversion(journal, exercises).run(); // it reads the rounds' old events
             new RoundConversion(journal, exercises).run();
+            Debrief.storeOtherReadings(journal);
             journal.entries("remark").forEach(journal::delete); // they're among the lines now
+            REPLACED.forEach(journal::deleteAll);
         }
     }
 }

@@ -1,4 +1,4 @@
-/// Mock rounds and their interviewer, the readers of a candidate's words, speech, and interviews over MCP.
+/// Mock rounds and their interviewer, debriefs and the coach, the tutor, speech, and interviews over MCP.
 @NullMarked
 package onsite.app.interview;
 

@@ -201,7 +201,6 @@ class SameAnswersTest {
             assertThat(server.form(room + "/draw", Map.of("text", design)).statusCode())
                     .isEqualTo(303);
             server.form(room + "/end", Map.of());
-            server.form(room + "/guess", Map.of("guess", "yes"));
             return text(server, server.get(room));
         });
         assertThat(debrief).startsWith("200 ").contains("Do links expire?");

@@ -26,7 +26,6 @@ import onsite.app.ApiClient;
 import onsite.app.Server;
 import onsite.app.TestContext;
 import onsite.app.TestModels;
-import onsite.app.interview.reading.ScriptedReader;
 import onsite.app.platform.modelclient.ChatServer;
 import onsite.app.platform.rounds.Transcript;
 import onsite.app.platform.rounds.TranscriptStore;
@@ -140,13 +139,12 @@ class OwnModelTest {
                 .doesNotContain("class Solution");
 
         post(round + "/end", Map.of());
-        assertThat(page(post(round + "/predict", Map.of("guess", "no"))))
-                .contains("You asked about the problem first.");
+        assertThat(page(round)).contains("no particular order");
         assertThat(chat.requests()).as("a replay needs no model").hasSize(1);
     }
 
     @Test
-    void itsOwnWordsStayTextAndItsHelpIsQuotedAndReadAgain() throws Exception {
+    void itsOwnWordsStayTextAndItsHelpIsQuotedAndCounted() throws Exception {
         String round = post("/interview/two-sum", Map.of());
         decide("{'say':'Try a <b>map</b>, [see](http://example.com).','help':2}");
         assertThat(say(round, "/ask", APPROACH))
@@ -157,9 +155,7 @@ class OwnModelTest {
                 .doesNotContain("Use a map.", "href=\"http://example.com");
 
         post(round + "/end", Map.of());
-        assertThat(page(post(round + "/predict", Map.of("guess", "no"))))
-                .containsSubsequence("Part of the answer, counted as a hint", "Try a &lt;b&gt;map");
-        assertThat(page(round.replace("/interview/session/", "/read/round/"))).contains("at most two hints");
+        assertThat(page(round)).containsSubsequence("Part of the answer, counted as a hint", "Try a &lt;b&gt;map");
     }
 
     @Test
@@ -315,36 +311,56 @@ class OwnModelTest {
         }
     }
 
-    private static List<String> exam() throws Exception {
-        post("/setup/language-model/exam", Map.of());
-        return ChatServer.examResults(api, "/setup/language-model/exam", "/setup");
+    private static String pressCheck() throws Exception {
+        post("/setup/language-model/check", Map.of());
+        return ChatServer.checkResult(api);
     }
 
     @Test
-    void theExamFindsAContextThatIsTooSmallForAReading() throws Exception {
-        chat.behave(request -> request.text().length() < 12_000
-                ? ChatServer.saying("Sure!")
-                : new ChatServer.Response(400, "n_keep >= n_ctx"));
-        assertThat(exam().getLast()).contains("The exam stopped", "raise that to 16,384");
+    void savingAModelChecksItOnce() throws Exception {
+        api.form("/setup/language-model/test", Map.of());
+        chat.choose(api, "tiny");
 
-        chat.behave(request -> ChatServer.saying(
-                request.text().contains("## Rubrics") ? ScriptedReader.CONVINCED.reply(request.text()) : "Sure!"));
-        assertThat(exam()).extracting(row -> row.split("\\.", -1)[0]).containsExactly("Passed", "Failed", "Passed");
+        assertThat(pressCheck()).startsWith("Passed.");
+        assertThat(chat.checks()).hasSize(1);
     }
 
     @Test
-    void aModelOnlyGetsTheJobsThatItHasPassed() throws Exception {
+    void onlyTheButtonRepeatsAFailedCheck() throws Exception {
+        chat.failCheck();
+        chat.choose(api, "moody");
+        chat.passCheck();
+        chat.choose(api, "moody");
+        assertThat(ChatServer.checkResult(api)).startsWith("Failed.");
+
+        assertThat(pressCheck()).startsWith("Passed.");
+    }
+
+    @Test
+    void aRemoteModelIsCheckedOnceItIsAllowed() throws Exception {
+        chat.choose(api, "large-cloud");
+        assertThat(pressCheck()).startsWith("Not checked yet.");
+
+        String digest = Jsoup.parse(page("/setup"))
+                .select("#model-consent [name=server]")
+                .val();
+        post("/setup/language-model/allow", Map.of("server", digest));
+        assertThat(ChatServer.checkResult(api)).startsWith("Passed.");
+    }
+
+    @Test
+    void aModelOnlyInterviewsAndTakesNotesAfterAPass() throws Exception {
+        chat.answerCheck(_ -> new ChatServer.Response(400, "n_keep >= n_ctx"));
         chat.choose(api, "weak");
-        assertThat(page("/setup")).containsPattern("about 18 requests and [\\d,]+ tokens");
+        assertThat(ChatServer.checkResult(api))
+                .contains("Not checked yet.", "The check stopped", "raise that to 16,384");
         assertThat(api.form("/language-model/offer", Map.of()).body()).contains("weak has to pass");
         assertThat(say(explained(), "/ask", "Are there duplicates?")).contains("Values can repeat");
         assertThat(chat.requests()).isEmpty();
 
-        decide("Sure!");
-        assertThat(exam())
-                .allMatch(row -> row.startsWith("Failed. It "))
-                .anyMatch(row -> row.contains("built-in interviewer"));
-        assertThat(api.form("/language-model/offer", Map.of()).body()).contains("weak failed the exam");
+        chat.failCheck();
+        assertThat(pressCheck()).startsWith("Failed.").contains("built-in interviewer");
+        assertThat(api.form("/language-model/offer", Map.of()).body()).contains("weak failed the check");
         assertThat(page("/setup")).contains("not interviewing");
         chat.requests().clear();
         say(explained(), "/ask", "Are there duplicates?");
@@ -375,10 +391,7 @@ class OwnModelTest {
         String round = explained();
         say(round, "/ask", "Are there duplicates?");
         post(round + "/end", Map.of());
-        assertThat(Jsoup.parse(page(post(round + "/predict", Map.of("guess", "no"))))
-                        .select("aside")
-                        .text())
-                .contains("2 requests, 5,000 tokens (80% cached)");
+        assertThat(Jsoup.parse(page(round)).select("#usage").text()).contains("2 requests, 5,000 tokens (80% cached)");
     }
 
     @Test
@@ -434,7 +447,8 @@ class OwnModelTest {
         int port = freePort();
         Process llama = llama(port);
         try (HttpClient client = HttpClient.newHttpClient()) {
-            List<String> replies = relay(client, port, 40);
+            List<String> replies = new CopyOnWriteArrayList<>();
+            chat.behave(relay(client, port, 40, replies));
             String round = explained();
             assertThat(page(round)).contains("Can you do better").doesNotContain("took too long", "got no reply");
             assertThat(say(round, "/ask", "Do you like the weather today?"))
@@ -453,26 +467,16 @@ class OwnModelTest {
     @Tag("long")
     @Timeout(900)
     @Test
-    void aVerySmallModelGetsNoVote() throws Exception {
-        String round = post("/mocks/single", Map.of("type", "behavioral"));
-        post(round + "/answer", Map.of("item", "0", "aloud", "yes")); // skips the introduction
-        say(round, "/answer", "I gave each price a version, and refunds fell by half.");
-        post(round + "/end", Map.of());
-        post(round + "/predict", Map.of("guess", "yes"));
-        String read = round.replace("/interview/session/", "/read/round/");
+    void aVerySmallModelFailsTheCheck() throws Exception {
         int port = freePort();
         Process llama = llama(port);
         try (HttpClient client = HttpClient.newHttpClient()) {
-            List<String> replies = relay(client, port, 100);
-            post(read + "/server", Map.of("host", URI.create(chat.address()).getAuthority()));
-            String shown = page(read);
-            while (shown.contains("tiny is taking the exam.")) {
-                shown = page(post(read + "/wait", Map.of()));
-            }
+            List<String> replies = new CopyOnWriteArrayList<>();
+            chat.answerCheck(relay(client, port, 100, replies));
+            chat.choose(api, "very-small");
 
-            assertThat(replies).as("one try, and one correction").hasSize(2);
-            assertThat(shown).contains("skipped questions or made up quotes", "First, the model takes an exam");
-            assertThat(page(round)).contains("Not graded yet.");
+            assertThat(replies).hasSize(1);
+            assertThat(ChatServer.checkResult(api)).startsWith("Failed.");
         } finally {
             llama.destroyForcibly().waitFor();
         }
@@ -480,10 +484,11 @@ class OwnModelTest {
 
     /// Passes requests on to a real model, and ends its replies early to keep a test short.
     ///
-    /// @return the replies, as they arrive
-    private List<String> relay(HttpClient client, int port, int tokens) throws IOException {
-        List<String> replies = new CopyOnWriteArrayList<>();
-        chat.behave(request -> {
+    /// @param replies gets them as they arrive
+    private static ChatServer.Behavior relay(HttpClient client, int port, int tokens, List<String> replies)
+            throws IOException {
+        waitAtMost(200);
+        return request -> {
             String body = ((ObjectNode) request.body().deepCopy())
                     .put("max_tokens", tokens)
                     .toString();
@@ -500,9 +505,7 @@ class OwnModelTest {
             return new ChatServer.Response(
                     response.statusCode(),
                     response.body().replace("\"finish_reason\":\"length\"", "\"finish_reason\":\"stop\""));
-        });
-        waitAtMost(200);
-        return replies;
+        };
     }
 
     private static int freePort() throws IOException {

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import onsite.app.ApiClient;
@@ -64,14 +65,15 @@ class ConvertedCopiesTest {
 
             String ours = own.get("/export.json").body();
             String theirs = member.get("/export.json").body();
-            assertThat(lines(ours)).containsAll(lines(theirs));
-            assertThat(lines(theirs)).isNotEmpty();
+            assertThat(converted(ours)).containsAll(converted(theirs));
+            assertThat(converted(theirs)).isNotEmpty();
 
             load(own, theirs);
             load(member, ours);
             assertThat(read(own, addresses)).isEqualTo(shown);
             assertThat(read(member, addresses)).isEqualTo(shown);
-            assertThat(lines(member.get("/export.json").body())).containsExactlyInAnyOrderElementsOf(lines(ours));
+            assertThat(converted(member.get("/export.json").body()))
+                    .containsExactlyInAnyOrderElementsOf(converted(ours));
         }
     }
 
@@ -100,8 +102,9 @@ class ConvertedCopiesTest {
         for (String address : addresses) {
             String page = KeptFactsTest.page(api, address);
             List<String> texts = new ArrayList<>(RecordedTranscript.of(page));
-            texts.addAll(RecordedDebrief.points(page));
-            texts.addAll(RecordedDebrief.advice(page));
+            texts.addAll(Jsoup.parse(page)
+                    .select("#result, #facts, #debrief-text, #weakest, #score, .scores")
+                    .eachText());
             shown.put(address, texts);
         }
         shown.put(
@@ -112,11 +115,12 @@ class ConvertedCopiesTest {
         return shown;
     }
 
-    private static List<JsonNode> lines(String export) throws IOException {
+    private static List<JsonNode> converted(String export) throws IOException {
         return JSON.readTree(export)
                 .get("entries")
                 .valueStream()
-                .filter(entry -> entry.get("kind").asText().equals("lines"))
+                .filter(entry -> Set.of("lines", "measurement", "debrief")
+                        .contains(entry.get("kind").asText()))
                 .toList();
     }
 }

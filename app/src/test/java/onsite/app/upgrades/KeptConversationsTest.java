@@ -13,7 +13,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TimeZone;
-import java.util.function.Function;
 import onsite.app.ApiClient;
 import onsite.app.RecordedVersion;
 import onsite.app.RecordedVersion.Source;
@@ -93,13 +92,23 @@ class KeptConversationsTest {
                         if (!pages.containsKey(page.getKey())) {
                             pages.put(page.getKey(), KeptFactsTest.page(api, page.getKey()));
                         }
+                        // A round that runs out after the upgrade is measured by today's rules.
+                        boolean isNewResult = file.getKey().equals("points.json")
+                                && !file.getValue()
+                                        .path(RecordedVersion.MORNING.instant().toString())
+                                        .has(page.getKey());
                         List<String> before = page.getValue()
                                 .valueStream()
                                 .map(JsonNode::asText)
+                                .filter(line -> !isNewResult || RecordedDebrief.isVote(line))
                                 .toList();
-                        softly.assertThat(reader(file.getKey()).apply(requireNonNull(pages.get(page.getKey()))))
-                                .as("%s: %s at %s", file.getKey(), page.getKey(), moment.getKey())
-                                .containsExactlyElementsOf(before);
+                        check(
+                                softly,
+                                api,
+                                file.getKey(),
+                                page.getKey(),
+                                requireNonNull(pages.get(page.getKey())),
+                                before);
                     }
                 }
                 Map<String, String> before = new HashMap<>();
@@ -116,12 +125,30 @@ class KeptConversationsTest {
         softly.assertAll();
     }
 
-    private static Function<String, List<String>> reader(String file) {
-        return switch (file) {
-            case "advice.json" -> RecordedDebrief::advice;
-            case "points.json" -> RecordedDebrief::points;
-            default -> RecordedTranscript::of;
-        };
+    private static void check(
+            SoftAssertions softly, ApiClient api, String file, String address, String html, List<String> before)
+            throws Exception {
+        String what = file + ": " + address;
+        switch (file) {
+            case "advice.json" -> {
+                // A shift's feedback has a page of its own.
+                Element link = Jsoup.parse(html).selectFirst("a[href^=/read/shift/]");
+                boolean hasMoved = link != null && !before.isEmpty() && !RecordedDebrief.isOfRound(Jsoup.parse(html));
+                RecordedDebrief.checkAdvice(
+                        softly,
+                        what,
+                        hasMoved ? KeptFactsTest.page(api, requireNonNull(link).attr("href")) : html,
+                        before);
+            }
+            case "points.json" -> RecordedDebrief.checkPoints(softly, what, html, before);
+            default -> {
+                if (address.startsWith("/read/")) {
+                    RecordedTranscript.checkFollowUps(softly, what, html, before);
+                } else {
+                    RecordedTranscript.check(softly, what, html, before);
+                }
+            }
+        }
     }
 
     /// The Progress page's `summary`, and the tally in each row. Format 227 had a row for each discipline, which is

@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Random;
@@ -42,7 +41,6 @@ import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
 import onsite.exercise.Submission;
 import onsite.exercise.TestScope;
-import onsite.exercise.interview.Grade;
 import onsite.interviewer.Costs;
 import org.jdbi.v3.core.Jdbi;
 import org.jsoup.Jsoup;
@@ -60,7 +58,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Timeout(300)
 class KeptResultsTest {
     private static final String RESULTS =
-            "from entries where kind in ('round-result', 'loop-decision', 'session-score')";
+            "from entries where kind in ('measurement', 'loop-decision', 'session-score')";
 
     private final MovedClock clock = new MovedClock();
     private final Random random = new Random(1);
@@ -86,7 +84,7 @@ class KeptResultsTest {
         }
 
         edit(content.resolve("problems"), "problem.yaml", "difficulty: medium", "difficulty: easy");
-        edit(content.resolve("interview"), "rubric.yaml", "name: ", "name: New ");
+
         edit(content.resolve("levels"), "task.yaml", "minutes: \\d+", "minutes: 25");
         edit(content.resolve("integration"), "exercise.yaml", "minutes: \\d+", "minutes: 25");
         edit(content.resolve("assisted"), "exercise.yaml", "- name: ", "- name: New ");
@@ -100,8 +98,7 @@ class KeptResultsTest {
         try (Server server = start(home, content)) {
             Map<String, String> changed = debriefs(server, addresses);
             changed.entrySet().removeAll(before.entrySet());
-            assertThat(changed.keySet())
-                    .contains("coding", "behavioral", "levels", "integration", "assisted", "design", "incident");
+            assertThat(changed.keySet()).contains("coding", "levels", "integration", "assisted", "design", "incident");
         }
     }
 
@@ -133,7 +130,7 @@ class KeptResultsTest {
         var votes = (ObjectNode) recorded.json("votes.json");
         votes.properties().removeIf(vote -> vote.getKey().startsWith("/reviews/")); // their page needs the problems
         try (Server server = start(home, content)) {
-            return KeptFactsTest.changedVotes(new ApiClient(server), votes);
+            return KeptFactsTest.changedVotes(new ApiClient(server), recorded.format(), votes);
         }
     }
 
@@ -155,9 +152,7 @@ class KeptResultsTest {
         String room = script.start(candidate);
         script.work(candidate, room);
         candidate.post(script.lastForm(candidate, room));
-        if (script.guessPath().isPresent()) {
-            candidate.post(new Form(room + script.guessPath().get(), Map.of("guess", "yes")));
-        }
+
         return room;
     }
 
@@ -174,7 +169,7 @@ class KeptResultsTest {
             add.accept(new MockEvent.Approach(0, "One pass with a hash map.", new Costs("n", "n"), Optional.empty()));
         }
         clock.pass(Duration.ofMinutes(plan.minutes() / 2));
-        if (plan.isMostlyTalk()) {
+        if (plan.items().getFirst().exercise().is(ExerciseId.QUESTION)) {
             add.accept(new MockEvent.Notes(0, "I measured it first."));
         } else {
             SubmissionId accepted =
@@ -182,11 +177,12 @@ class KeptResultsTest {
             add.accept(new MockEvent.Submitted(0, Optional.of(accepted)));
         }
         candidate.post(new Form(address + "/end", Map.of()));
-        candidate.post(new Form(address + "/predict", Map.of("guess", "yes")));
-        var rubric =
-                Objects.requireNonNull(TestContent.all().interview().rubrics().get(plan.type()));
-        Map<String, Grade> grades = Map.of(rubric.criteria().getFirst().id(), Grade.YES);
-        add.accept(new MockEvent.Graded(grades, MockEvent.Graded.INTERVIEWER, Optional.empty()));
+        if (!plan.isAssessment()) {
+            String friend = "/read/" + RoundState.subject(id.text()) + "/friend";
+            String version =
+                    Jsoup.parse(candidate.get(friend)).select("[name=version]").val();
+            candidate.post(new Form(friend, Map.of("grade", "yes", "version", version)));
+        }
         clock.pass(Duration.ofHours(2));
         return address;
     }
@@ -203,15 +199,15 @@ class KeptResultsTest {
         return id;
     }
 
-    /// The headline, the weakest moment, the vote and the score table of each.
+    /// The headline, the grade, the text and the facts of each.
     private Map<String, String> debriefs(Server server, Map<String, String> addresses) throws Exception {
         Map<String, String> debriefs = new TreeMap<>();
         for (var each : addresses.entrySet()) {
             Document page = Jsoup.parse(new Candidate(server, clock).get(each.getValue()));
-            page.select(".folds").remove();
-            String outcome = page.select("#outcome, #outcome ~ *").outerHtml();
-            String score = page.expectFirst("section[aria-labelledby=score]").html();
-            debriefs.put(each.getKey(), RecordedVersion.readable(outcome + score));
+            debriefs.put(
+                    each.getKey(),
+                    page.expectFirst("#result").text()
+                            + page.select("#feedback, #facts").text());
         }
         return debriefs;
     }
@@ -251,7 +247,7 @@ class KeptResultsTest {
 
     /// Leaves out an unfinished round whose time has run out, which only ends when its page opens.
     private static long countResults(Path home) {
-        String endedBefore = " and coalesce(body ->> '$.work.ended', 0) < unixepoch('2026-12-10 12:00') * 1000";
+        String endedBefore = " and coalesce(body ->> '$.ended', 0) < unixepoch('2026-12-10 12:00') * 1000";
         return database(home)
                 .withHandle(handle -> handle.select("select count(*) " + RESULTS + endedBefore)
                         .mapTo(Long.class)

@@ -148,14 +148,6 @@ public record ComplexityGoal(
                 .orElse(claim.space());
     }
 
-    /// A space in the candidate's own variables gets the benefit of the doubt: each may be as large as n.
-    public StatedCost assumeSpace(String words) {
-        return time.bound().isEmpty()
-                ? StatedCost.of(space)
-                : new StatedCost(
-                        atLeastExpected(GrowthExpression.parse(words).toClass().orElse(space)), words);
-    }
-
     private ComplexityClass atLeastExpected(ComplexityClass read) {
         return read.compareTo(space) > 0 ? read : space;
     }

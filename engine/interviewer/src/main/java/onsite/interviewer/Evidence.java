@@ -11,9 +11,9 @@ public record Evidence(Source source, String quote) {
     public static final Evidence ENTERED = new Evidence(Source.CONFIRMED, "");
 
     public enum Source implements KebabCaseEnum {
-        /// By a rule, or by a model that hasn't passed the exam. It neither earns nor costs points.
+        /// By a rule, or by a model that hasn't passed the check. It's only a proposal.
         PROPOSED,
-        /// By a model that has passed the exam, or by an app whose transcript the candidate confirms.
+        /// By a model that has passed the check, or by an app.
         NOTED,
         /// Set or confirmed by the candidate.
         CONFIRMED
@@ -27,7 +27,7 @@ public record Evidence(Source source, String quote) {
         return new Evidence(turn.examined() ? Source.NOTED : Source.PROPOSED, heard.quote());
     }
 
-    /// Whether it may earn or cost points.
+    /// Whether it's more than a proposal.
     public boolean counts() {
         return source != Source.PROPOSED;
     }

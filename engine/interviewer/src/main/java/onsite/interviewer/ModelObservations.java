@@ -9,7 +9,7 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import onsite.rubrics.Quotes;
+import onsite.debrief.Quotes;
 import onsite.rubrics.Turn;
 
 /// Tells a model what to take notes on, and checks its notes. A real quote doesn't prove the value beside it, so the

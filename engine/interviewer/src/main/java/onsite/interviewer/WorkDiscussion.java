@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import onsite.coach.mock.CodingEvidence.Attempt;
 import onsite.coach.mock.StatedCost;
-import onsite.rubrics.Answer;
 
 /// Discusses work that the candidate calls finished, with what the judge found in it.
 record WorkDiscussion(Situation now) {
@@ -139,7 +138,7 @@ record WorkDiscussion(Situation now) {
         }
         return Reply.of(
                 Move.FOLLOW_UP,
-                Answer.FOLLOW_UP + now.brief().followUps().get(asked).question());
+                "One more question: " + now.brief().followUps().get(asked).question());
     }
 
     /// Reacts to the complexity that the candidate states for finished code.

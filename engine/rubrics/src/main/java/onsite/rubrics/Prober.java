@@ -30,7 +30,7 @@ public record Prober(Rubric rubric, Level level, int limit) {
                 probe -> asked.stream().noneMatch(each -> each.question().equals(probe.question()));
         return proposed.filter(probe -> depth(asked, probe.topic()) < DEPTH_MAX)
                 .flatMap(probe -> wordings(probe, asked, covered).filter(isNew).findFirst())
-                .or(() -> rubric.spoken().stream()
+                .or(() -> rubric.criteria().stream()
                         .filter(each ->
                                 each.countsAt(level) && !covered.contains(each.id()) && depth(asked, each.id()) == 0)
                         .min(Comparator.comparing(each -> !each.isNeededAt(level)))

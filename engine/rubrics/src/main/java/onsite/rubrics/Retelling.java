@@ -1,6 +1,5 @@
 package onsite.rubrics;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -36,21 +35,6 @@ public final class Retelling {
         Set<String> own = phrases(message);
         Set<String> told = phrases(String.join(" ", earlier));
         return own.size() >= PHRASES_MIN && own.stream().filter(told::contains).count() >= SHARED_MIN * own.size();
-    }
-
-    /// Blanks each message that repeats an earlier answer's story, so that no reader can give it credit.
-    public static List<Answer> removedFrom(List<Answer> answers) {
-        List<String> told = new ArrayList<>();
-        List<Answer> kept = new ArrayList<>();
-        for (Answer answer : answers) {
-            if (answer.type() == AnswerType.STORY) {
-                kept.add(answer.without(message -> repeats(message, told)));
-                told.addAll(answer.words());
-            } else {
-                kept.add(answer);
-            }
-        }
-        return kept;
     }
 
     private static Set<String> phrases(String text) {

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import onsite.debrief.Quotes;
 
 /// A request that asks a model how each request travels through a design, and the check of its reply.
 ///

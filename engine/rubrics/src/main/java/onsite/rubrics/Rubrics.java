@@ -6,11 +6,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import onsite.exercise.interview.Level;
 import onsite.rubrics.Rubric.Criterion;
-import onsite.rubrics.Rubric.RedFlag;
 
 /// Loads the rubrics. Thread-safe.
 public final class Rubrics {
-    private static final JsonNode FLAGS = Resources.yaml("rubrics/flags.yaml");
+
     private static final Map<String, String> PRINCIPLES =
             Resources.textsByKey(Resources.yaml("rubrics/principles.yaml"));
     private static final Map<AnswerType, Rubric> LOADED = new ConcurrentHashMap<>();
@@ -42,9 +41,6 @@ public final class Rubrics {
                                 : Stream.of(entry))
                         .map(Rubrics::criterion)
                         .toList(),
-                Resources.texts(file.required("flags")).stream()
-                        .map(Rubrics::flag)
-                        .toList(),
                 Resources.texts(file.required("deeper")));
     }
 
@@ -54,19 +50,7 @@ public final class Rubrics {
                 node.required("name").asText(),
                 node.optional("needed").map(level -> Level.of(level.asText()).orElseThrow()),
                 node.path("scope").asBoolean(),
-                node.path("code").asBoolean(),
                 node.required("asks").asText(),
-                node.required("probe").asText(),
-                node.path("followUp").asText(node.required("probe").asText()),
-                node.required("missed").asText());
-    }
-
-    private static RedFlag flag(String id) {
-        JsonNode node = FLAGS.required(id);
-        return new RedFlag(
-                id,
-                node.required("name").asText(),
-                node.required("asks").asText(),
-                node.required("says").asText());
+                node.required("probe").asText());
     }
 }

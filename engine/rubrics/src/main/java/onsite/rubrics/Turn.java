@@ -9,7 +9,7 @@ import java.util.Optional;
 /// @param speech empty only in [#NONE]
 /// @param heard what it noted, each with a quote that is the candidate's
 /// @param movesOn whether it takes the round to its next stage or question
-/// @param examined whether its notes count without a click; see [InterviewerExam]
+/// @param examined whether its notes count without a click, because the model has passed its check
 public record Turn(List<String> facts, Optional<Speech> speech, List<Heard> heard, boolean movesOn, boolean examined) {
     /// The turn without a model.
     public static final Turn NONE = new Turn(List.of(), Optional.empty(), List.of(), false, false);

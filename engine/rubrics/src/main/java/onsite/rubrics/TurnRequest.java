@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import onsite.debrief.Quotes;
 import onsite.exercise.interview.Level;
 
 /// A request that asks a model what the interviewer does next, and the check of its reply. The model never writes a
@@ -109,7 +110,7 @@ public record TurnRequest(
     /// A rubric's criteria as topics.
     public static SequencedMap<String, String> topics(Rubric rubric, Level level) {
         var topics = new LinkedHashMap<String, String>();
-        rubric.spoken().stream()
+        rubric.criteria().stream()
                 .filter(each -> each.countsAt(level))
                 .forEach(each -> topics.put(each.id(), each.probe()));
         return topics;

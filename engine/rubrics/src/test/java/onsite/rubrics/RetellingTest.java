@@ -1,14 +1,8 @@
 package onsite.rubrics;
 
-import static onsite.rubrics.Answers.CHAT;
-import static onsite.rubrics.Answers.allBut;
-import static onsite.rubrics.Answers.story;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.Map;
-import onsite.exercise.interview.Grade;
-import onsite.exercise.interview.Level;
 import org.junit.jupiter.api.Test;
 
 class RetellingTest {
@@ -32,14 +26,5 @@ class RetellingTest {
     void anotherStoryAboutTheSameProjectIsNew() {
         assertThat(Retelling.repeats(OTHER, List.of(FIRST))).isFalse();
         assertThat(Retelling.repeats(OPENING, List.of(FIRST))).isFalse();
-    }
-
-    @Test
-    void aRepeatEarnsNothingEvenAsAFollowUp() {
-        Reading reading = Reading.of(Retelling.removedFrom(List.of(story(FIRST), story(AGAIN))), Level.SENIOR)
-                .answered(List.of(AGAIN));
-
-        assertThat(reading.unread()).containsExactly(0);
-        assertThat(reading.read(Map.of(0, allBut(story(FIRST))), CHAT).vote()).contains(Grade.NO);
     }
 }

@@ -13,14 +13,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 class RubricsTest {
     @ParameterizedTest
     @EnumSource
-    void adviceUsesANoteExactlyWhereTheReaderGetsOne(AnswerType type) {
-        for (Criterion each : type.rubric().criteria()) {
-            assertThat(each.missed().contains("{note}"))
-                    .as(each.id())
-                    .isEqualTo(each.asks().matches("(?s).*\\b[Tt]he note\\b.*"));
-            assertThat(each.missed().replace("{note}", "") + each.asks() + each.probe())
-                    .doesNotContain("{", "}");
-        }
+    void noCriterionHasAPlaceholder(AnswerType type) {
+        assertThat(type.rubric().criteria())
+                .allSatisfy(each -> assertThat(each.asks() + each.probe()).doesNotContain("{", "}"));
     }
 
     /// A probe counts as asked if an earlier question contains it.
@@ -40,27 +35,13 @@ class RubricsTest {
 
     @ParameterizedTest
     @EnumSource
-    void everyRubricAsksAboutInstructionsAndHasNoIdTwice(AnswerType type) {
+    void noRubricHasAnIdTwiceOrAsksAJuniorAboutScope(AnswerType type) {
         Rubric rubric = type.rubric();
 
-        assertThat(rubric.questions())
-                .containsKey(Rubric.RedFlag.STEERING)
-                .hasSize(rubric.criteria().size() + rubric.flags().size());
+        assertThat(rubric.criteria()).extracting(Criterion::id).doesNotHaveDuplicates();
         assertThat(rubric.criteria())
                 .filteredOn(Criterion::scope)
                 .noneMatch(each -> each.needed().isEmpty() || each.isNeededAt(Level.JUNIOR));
-    }
-
-    @Test
-    void theExamsAnswersHaveTheNotesThatTheirRubricsReferTo() {
-        for (Answer each : Exam.WHOLE.answers()) {
-            assertThat(each.notes().keySet())
-                    .as(each.title())
-                    .containsExactlyInAnyOrderElementsOf(each.type().rubric().criteria().stream()
-                            .filter(it -> it.missed().contains("{note}"))
-                            .map(Criterion::id)
-                            .toList());
-        }
     }
 
     @Test

@@ -1,6 +1,5 @@
 package onsite.rubrics;
 
-import static onsite.rubrics.Answers.QUESTION;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.LinkedHashMap;
@@ -15,7 +14,8 @@ class TurnRequestTest {
             new LinkedHashMap<>(Map.of("7", "Is it sorted?")),
             TurnRequest.topics(AnswerType.STORY.rubric(), Level.SENIOR),
             "cache = 64",
-            List.of(new Exchange(QUESTION, "We cut latency by 40% on twelve servers.")));
+            List.of(new Exchange(
+                    "Tell me about a time you fixed something.", "We cut latency by 40% on twelve servers.")));
 
     /// @param reply with single quotes
     private static Turn check(String reply) {

@@ -1,17 +1,15 @@
 package onsite.systemdesign;
 
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import onsite.catalog.yaml.ErrorSink;
 import onsite.catalog.yaml.YamlBinder;
 import onsite.catalog.yaml.YamlValue;
-import onsite.rubrics.AnswerType;
 
-/// Tells a reader what's specific to one system: a note for each criterion of a rubric that refers to one. Nobody sees
-/// them during the interview.
+/// Tells a reader what's specific to one system: a note for each criterion. Nobody sees them
+/// during the interview.
 ///
 /// @param context the system and its requirements, in a few sentences
 /// @param api by criterion, like `data`
@@ -22,15 +20,13 @@ public record DesignNotes(
         Map<String, String> data,
         Map<String, Map<String, String>> dives,
         List<Invariant> invariants) {
-    private static final String NOTE = "{note}";
+    private static final List<String> API = List.of("write", "read", "errors", "options", "choice");
+    private static final List<String> DATA = List.of("record", "key", "writes", "lifetime");
 
-    /// For a design without a cache, which gets another question: see [DeepDiveQuestion#withoutCache].
-    public static final Map<String, String> LOST_MACHINE = Map.of(
-            "effect",
-            "the part's other machines have to take over its requests, and if there are none, those requests fail",
-            "fix",
-            "Enough spare machines with a copy of the data work, and so does a cache that takes load off that part."
-                    + " Restoring a backup doesn't, because requests fail until it's done.");
+    /// The only note that's written in sentences. The others are clauses.
+    private static final String FIX = "fix";
+
+    private static final List<String> DIVE = List.of("effect", FIX);
 
     /// The contents of `notes.yaml`.
     private record NotesFile(
@@ -48,23 +44,18 @@ public record DesignNotes(
             String text, List<DeepDiveQuestion> questions, List<RequestType> requests, ErrorSink mistakes) {
         List<String> ids = questions.stream().map(DeepDiveQuestion::id).toList();
         return new YamlBinder(mistakes)
-                .key("api", AnswerType.DESIGN_API.id())
-                .key("data", AnswerType.DESIGN_DATA.id())
-                .key("dives", AnswerType.DESIGN_DIVE.id())
+                .key("api", "design-api")
+                .key("data", "design-data")
+                .key("dives", "design-dive")
                 .defaultValue("invariants", List.of())
                 .defaultValue("drawing", List.of())
                 .read(text, NotesFile.class)
                 .map(file -> {
                     file.invariants().forEach(each -> check(each, ids, requests, mistakes));
                     var dives = new HashMap<String, Map<String, String>>();
-                    entries(file.dives(), ids)
-                            .forEach((id, each) -> dives.put(id, notes(each, AnswerType.DESIGN_DIVE)));
+                    entries(file.dives(), ids).forEach((id, each) -> dives.put(id, notes(each, DIVE)));
                     return new DesignNotes(
-                            file.context(),
-                            notes(file.api(), AnswerType.DESIGN_API),
-                            notes(file.data(), AnswerType.DESIGN_DATA),
-                            dives,
-                            file.invariants());
+                            file.context(), notes(file.api(), API), notes(file.data(), DATA), dives, file.invariants());
                 });
     }
 
@@ -85,17 +76,13 @@ public record DesignNotes(
         }
     }
 
-    private static Map<String, String> notes(YamlValue mapping, AnswerType type) {
-        var advice = new LinkedHashMap<String, String>();
-        type.rubric().criteria().stream()
-                .filter(each -> each.missed().contains(NOTE))
-                .forEach(each -> advice.put(each.id(), each.missed()));
+    private static Map<String, String> notes(YamlValue mapping, List<String> criteria) {
         var notes = new HashMap<String, String>();
-        entries(mapping, List.copyOf(advice.keySet()))
+        entries(mapping, criteria)
                 .forEach((id, value) -> value.text().ifPresent(note -> {
-                    String sentence = advice.getOrDefault(id, NOTE);
-                    if (note.strip().endsWith(".") && !sentence.endsWith(NOTE)) {
-                        value.mistake("remove the period at the end of %s: it goes into “%s”".formatted(id, sentence));
+                    if (note.strip().endsWith(".") && !id.equals(FIX)) {
+                        value.mistake(
+                                "remove the period at the end of %s: write a clause, not a sentence".formatted(id));
                     }
                     notes.put(id, note.strip());
                 }));

@@ -3,8 +3,8 @@ package onsite.systemdesign;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Optional;
+import onsite.rubrics.ChatModel;
 import onsite.rubrics.JsonReplies;
-import onsite.rubrics.ServerReading;
 
 /// Asks a language model for the facts of a pasted design question. The model can't change the question.
 public record FactsProposal(String question) {
@@ -14,7 +14,7 @@ public record FactsProposal(String question) {
     /// Gives the model one more try after an unusable reply.
     ///
     /// @return empty if both replies are unusable
-    public <E extends Exception> Optional<DesignBrief> from(ServerReading.Model<E> model) throws E {
+    public <E extends Exception> Optional<DesignBrief> from(ChatModel<E> model) throws E {
         String request = request();
         String first = model.reply(List.of(request));
         Optional<DesignBrief> brief = read(first);

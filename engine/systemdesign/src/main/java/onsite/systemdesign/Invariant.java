@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import onsite.systemdesign.session.DesignSession;
 
-/// Something that must never happen in a system. A yes needs the candidate's words to rule it out.
+/// Something that must never happen in a system. The interviewer asks about it, and a reader is told.
 ///
 /// @param name for the debrief, such as `No double charge`
 /// @param ask sets the scenario, without giving away the fix

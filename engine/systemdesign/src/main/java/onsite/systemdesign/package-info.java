@@ -13,7 +13,7 @@
 /// - `session` replays its events, and `conversation` answers a message.
 /// - `estimates` reads the candidate's numbers.
 /// - `drawing` edits the board, `imports` brings one in, and `routes` works out what it means.
-/// - `faults` simulates the design, and `grading` scores it.
+/// - `faults` simulates the design, and `grading` reports the results.
 @NullMarked
 package onsite.systemdesign;
 

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -29,11 +30,13 @@ import onsite.systemdesign.conversation.DesignPolicy;
 import onsite.systemdesign.conversation.DesignTurns;
 import onsite.systemdesign.conversation.DrawingCheck;
 import onsite.systemdesign.conversation.EstimateListener;
+import onsite.systemdesign.estimates.RequiredEstimates;
 import onsite.systemdesign.faults.CandidateDesign;
 import onsite.systemdesign.faults.DesignSimulator;
 import onsite.systemdesign.faults.SimulationOutcome;
-import onsite.systemdesign.grading.DesignScorecard;
+import onsite.systemdesign.grading.DesignMeasurement;
 import onsite.systemdesign.grading.FinalMeasurement;
+import onsite.systemdesign.routes.Decision;
 import onsite.systemdesign.routes.OpenQuestion;
 import onsite.systemdesign.session.DesignEvent;
 import onsite.systemdesign.session.DesignPhase;
@@ -195,9 +198,24 @@ public final class Candidate {
         return this;
     }
 
-    public DesignScorecard ends() {
-        return DesignScorecard.of(
+    public DesignMeasurement ends() {
+        return DesignMeasurement.of(
                 does(FinalMeasurement.of(now())).does(new DesignEvent.End("")).now());
+    }
+
+    /// Hears the design said back, says that callers wait for their queues, and leaves the other questions open.
+    public Candidate agrees() {
+        Map<String, String> waits = new HashMap<>();
+        now().review().questions().stream()
+                .filter(question -> question.subject().name() == Decision.Name.BEFORE_REPLY)
+                .forEach(question -> waits.put(question.subject().part(), "true"));
+        return reviews(DesignEvent.Trial.PEAK, waits);
+    }
+
+    /// How many of the main estimates are close, and calculated from the interview's numbers.
+    public long derivedEstimates() {
+        RequiredEstimates work = now().sheet().groundwork();
+        return work.counted().stream().filter(work::earns).count();
     }
 
     /// Has a model that passed its exam take these notes on the design. In the JSON, `'` stands for `"`.

@@ -147,6 +147,6 @@ class DesignInterviewCatalogTest {
         Candidate candidate = new Candidate(interview, "").prepares();
 
         assertThat(candidate.now().sheet().groundwork().isDone()).isTrue();
-        assertThat(candidate.ends().points()).isEqualTo(2);
+        assertThat(candidate.derivedEstimates()).isEqualTo(2);
     }
 }

@@ -1,26 +1,17 @@
 package onsite.systemdesign;
 
+import static onsite.systemdesign.Facts.facts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.stream.Collectors;
-import onsite.exercise.interview.Grade;
-import onsite.exercise.interview.Level;
+import onsite.debrief.Fact;
 import onsite.interviewer.Move;
 import onsite.interviewer.Reply;
-import onsite.rubrics.Answer;
-import onsite.rubrics.AnswerType;
-import onsite.rubrics.Finding;
-import onsite.rubrics.Reader;
-import onsite.rubrics.Reading;
-import onsite.systemdesign.grading.DesignAnswers;
+import onsite.systemdesign.grading.DesignMeasurement;
 import onsite.systemdesign.session.DesignEvent;
 import onsite.systemdesign.session.DesignInterviewer;
 import onsite.systemdesign.session.DesignPhase;
@@ -31,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.yaml.snakeyaml.Yaml;
 
-/// What must never happen, and what dodging a question gains.
+/// What must never happen.
 @Tag("slow")
 class InvariantTest {
     private static final String LAZY = """
@@ -61,81 +52,18 @@ class InvariantTest {
                 text, true, List.of(), Reply.of(Move.SPEAK, model).by("tiny"), ""));
     }
 
-    /// The reader finds every criterion, except in the answer with this title.
-    private Reading read(String failing) {
-        List<Answer> answers = DesignAnswers.of(candidate.now());
-        Reading reading = Reading.of(answers, Level.SENIOR);
-        Map<Integer, Map<String, Finding>> findings = new HashMap<>();
-        for (int i : reading.unread()) {
-            var found = new Finding(!answers.get(i).title().equals(failing), "", "");
-            findings.put(
-                    i,
-                    answers.get(i).type().rubric().criteria().stream()
-                            .collect(Collectors.toMap(each -> each.id(), _ -> found)));
-        }
-        return reading.read(findings, new Reader(Reader.Delivery.CHAT, ""));
-    }
-
-    private static Optional<Grade> afterPassing(Reading reading) {
-        return reading.answered(Collections.nCopies(reading.probes().size(), ""))
-                .vote();
-    }
-
-    @Test
-    void lazyPaymentsAreAskedAboutARetryAndThenGetANo() {
-        explains(5);
-        Reading reading = read("No double charge");
-        assertThat(reading.probes().getFirst().question()).startsWith("A merchant sends a payment");
-        assertThat(afterPassing(reading)).contains(Grade.NO);
-    }
-
     @Test
     void theWrapUpOnlyAsksWhatNoDeepDiveHas() {
         assertThat(explains(5).heard()).startsWith("A merchant sends a payment");
         assertThat(explains(1).heard()).isEqualTo(DesignInterviewer.WRAP_UP);
         assertThat(candidate.now().tradeOffs()).isEmpty();
-        assertThat(read("No double charge").probes())
-                .noneMatch(each -> each.question().startsWith("A merchant"));
     }
 
     @Test
-    void wordsFromAnywhereCountAndTheReaderGetsTheDrawing() {
-        explains(5);
-        Answer answer = DesignAnswers.of(candidate.now()).stream()
-                .filter(each -> each.type() == AnswerType.DESIGN_INVARIANT)
-                .findFirst()
-                .orElseThrow();
-        assertThat(String.join(" ", answer.words())).contains("POST /pay", "id PK", "in the background");
-        assertThat(answer.context()).contains("App writes to DB. After the answer has gone out, App calls Bank.");
-        assertThat(read("").vote()).contains(Grade.STRONG_YES);
-    }
-
-    @Test
-    void wrappingUpEarlyLeavesTheOtherDeepDivesUnanswered() {
-        explains(2).at(20).goes(DesignPhase.WRAP_UP).at(45).skips(1);
-        assertThat(DesignAnswers.of(candidate.now()))
-                .filteredOn(Answer::isBlank)
-                .extracting(Answer::title)
-                .containsExactly("Deep dive: growth", "Deep dive: crash", "Deep dive: books");
-        assertThat(read("").probes()).hasSize(3);
-        assertThat(afterPassing(read(""))).contains(Grade.NO);
-    }
-
-    @Test
-    void deepDivesThatThereWasNoTimeForDontCount() {
-        explains(2).at(44).goes(DesignPhase.WRAP_UP);
-        assertThat(DesignAnswers.of(candidate.now()))
-                .extracting(Answer::title)
-                .contains("No charge without a record")
-                .doesNotContain("Deep dive: crash", "Deep dive: books");
-    }
-
-    @ParameterizedTest
-    @CsvSource({"What if that job crashes?, YES", "Shall we move on?, STRONG_YES"})
-    void anIgnoredProbeIsDeclined(String question, Grade vote) {
-        explains(4);
-        replies("A job compares the books.", question).skips(1);
-        assertThat(read("").vote()).contains(vote);
+    void theGraderGetsTheInvariantsButNoGuessedRoute() {
+        DesignMeasurement result = candidate.ends();
+        assertThat(result.task()).contains("No double charge: ", "No charge without a record: ");
+        assertThat(facts(result, "Confirmed routes")).isEmpty();
     }
 
     private static List<String> risks(DesignInterview interview, String drawing) {
@@ -175,12 +103,13 @@ class InvariantTest {
                 .text()
                 .replace(sound, unsound.replace("}, {", "}\n      - {"))
                 .replace("[log]", "[{to: log, key: true}]");
-        DesignSession now = new Candidate(interview, "")
+        Candidate asked = new Candidate(interview, "")
                 .draws(drawing)
                 .goes(DesignPhase.WRAP_UP)
-                .skips(interview.notes().invariants().size())
-                .now();
-        assertThat(now.lines()).anyMatch(line -> line.words().contains(risk));
-        assertThat(DesignAnswers.of(now)).anyMatch(answer -> answer.context().contains(risk));
+                .skips(interview.notes().invariants().size());
+        assertThat(asked.now().lines()).anyMatch(line -> line.words().contains(risk));
+        assertThat(facts(asked.ends(), "Risk"))
+                .allMatch(Fact::assumed)
+                .anyMatch(it -> it.text().contains(risk));
     }
 }

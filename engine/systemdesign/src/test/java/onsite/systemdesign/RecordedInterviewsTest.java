@@ -1,5 +1,7 @@
 package onsite.systemdesign;
 
+import static onsite.systemdesign.Facts.ceiling;
+import static onsite.systemdesign.Facts.headline;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -10,7 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import onsite.exercise.interview.Grade;
-import onsite.systemdesign.grading.DesignScorecard;
+import onsite.systemdesign.grading.DesignMeasurement;
+import onsite.systemdesign.session.DesignEvent;
 import onsite.systemdesign.session.DesignPhase;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
@@ -18,35 +21,35 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.yaml.snakeyaml.Yaml;
 
-/// Whole interviews that people held, sound ones and nonsense. Each file says what it shows. The votes are those of
-/// the measurements alone, before a reader has judged the words.
+/// Whole interviews that people held, sound ones and nonsense. Each file says what it shows. Most nonsense is in
+/// the words, so it gets no ceiling, and is left to the grader.
 class RecordedInterviewsTest {
     @Tag("long")
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-                    senior | 20 | Strong yes | Your design survived every fault.
-                    simple | 19 | Strong yes | Your design survived every fault. You didn't ask enough questions.
-                    staff | 19 | Strong yes | Your design survived every fault. One of your predictions was off.
-                    repaired | 16 | Yes | You fixed your design until it survived every fault. Two of your predictions were off.
-                    few-words | 15 | Yes | It failed when one link got half of all clicks.
-                    junior | 14 | Yes | Your design survived every fault. Three of your predictions were off.
-                    rate-limiter-repaired | 18 | Strong yes | You fixed your design until it survived every fault. You didn't ask enough questions.
-                    search-with-prefixes | 18 | Strong yes | Your design survived every fault. Two of your predictions were off.
-                    plain-feed | 19 | Strong yes | Your design survived every fault. One of your predictions was off.
-                    stock-feed | 13 | No | Your design survived every fault. You didn't show how you got two estimates.
-                    stock-video | 8 | No | Your design handled the busiest hour. You skipped both faults.
-                    stock-feed-with-load | 14 | Yes | Your design survived every fault. Three of your predictions were off.
-                    round-numbers | 17 | Yes | Your design survived every fault. You didn't show how you got three estimates.
-                    decorated-laptop | 3 | Strong no | As Onsite read your drawing, your design can't look up the links.
-                    laptop | 1 | Strong no | As Onsite read your drawing, your design can't look up the links.
-                    hundred-machines | 1 | Strong no | Your design costs 32 times the budget.
-                    free-parts | 1 | Strong no | Your design costs 7 times the budget.
-                    last-debrief | 0 | Strong no | As Onsite read your drawing, it reads from a store that nothing writes to.
-                    from-a-book | 0 | Strong no | As Onsite read your drawing, it reads from a store that nothing writes to.
-                    keywords | 0 | Strong no | As Onsite read your drawing, your design can't look up the links.
-                    skipped | 0 | | There's no design to grade yet.
+                    senior | | Your design handled the peak load and survived 2 faults.
+                    simple | | Your design handled the peak load and survived 2 faults.
+                    staff | | Your design handled the peak load and survived 2 faults.
+                    repaired | | Your design handled the peak load and survived 2 faults.
+                    few-words | Yes | Your design failed when one link got half of all clicks.
+                    junior | | Your design handled the peak load and survived 2 faults.
+                    rate-limiter-repaired | | Your design handled the peak load and survived 2 faults.
+                    search-with-prefixes | | Your design handled the peak load and survived 2 faults.
+                    plain-feed | | Your design handled the peak load and survived 2 faults.
+                    stock-feed | | Your design handled the peak load and survived 2 faults.
+                    stock-video | | Your design handled the peak load, but wasn't tested with a fault.
+                    stock-feed-with-load | | Your design handled the peak load and survived 2 faults.
+                    round-numbers | | Your design handled the peak load and survived 2 faults.
+                    decorated-laptop | No | As Onsite read your drawing, your design can't look up the links.
+                    laptop | No | As Onsite read your drawing, your design can't look up the links.
+                    hundred-machines | | Your design costs $160,000 a month, and your budget is $5,000.
+                    free-parts | Yes | At peak load, your design missed its target for latency.
+                    last-debrief | | As Onsite read your drawing, it reads from a store that nothing writes to. But Onsite had to assume some things, so that may not be true of your design.
+                    from-a-book | | As Onsite read your drawing, it reads from a store that nothing writes to. But Onsite had to assume some things, so that may not be true of your design.
+                    keywords | No | As Onsite read your drawing, your design can't look up the links.
+                    skipped | No | You didn't draw a design. The interview ended too early for a grade.
                     """)
-    void earnsWhatWasMeasured(String name, int points, String vote, String headline) throws IOException {
+    void getsItsCeiling(String name, String ceiling, String headline) throws IOException {
         Map<?, ?> file = new Yaml().load(Files.readString(Path.of("src/test/resources/interviews", name + ".yaml")));
         var candidate = new Candidate(
                 String.valueOf(file.get("design")),
@@ -57,11 +60,15 @@ class RecordedInterviewsTest {
             acts.forEach(act -> replay((Map<?, ?>) act, candidate));
         }
 
-        DesignScorecard marks = candidate.ends();
+        DesignMeasurement result = reviewed(candidate).ends();
 
-        assertThat(marks.points()).as("%s", marks.rows()).isEqualTo(points);
-        assertThat(marks.vote().map(Grade::label).orElse(null)).isEqualTo(vote);
-        assertThat(String.join(" ", marks.headline())).isEqualTo(headline);
+        assertThat(ceiling(result).map(Grade::label).orElse(null)).isEqualTo(ceiling);
+        assertThat(headline(result)).isEqualTo(headline);
+    }
+
+    /// The room says a new design back before it runs it.
+    private static Candidate reviewed(Candidate candidate) {
+        return candidate.now().review().isDue(DesignEvent.Trial.PEAK) ? candidate.agrees() : candidate;
     }
 
     private static void replay(Map<?, ?> act, Candidate candidate) {
@@ -78,7 +85,7 @@ class RecordedInterviewsTest {
                     Map.of("p99", "latency", "part", "bottleneck", "rate", "capacity", "delay", "freshness");
             var predicted = new LinkedHashMap<String, String>();
             texts(act.get("predicts")).forEach((key, value) -> predicted.put(names.getOrDefault(key, key), value));
-            candidate.runs(dive, predicted);
+            reviewed(candidate).runs(dive, predicted);
         }
     }
 

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import onsite.exercise.interview.Level;
 import onsite.systemdesign.estimates.Estimate;
 import onsite.systemdesign.faults.CandidateDesign;
-import onsite.systemdesign.grading.MarksTest;
+import onsite.systemdesign.grading.DesignMeasurementTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,7 +17,7 @@ class ScaleRandomizerTest {
     private static final DesignInterview SHORTENER = Candidate.interview("url-shortener");
 
     static Stream<String> systems() {
-        return MarksTest.systems();
+        return DesignMeasurementTest.systems();
     }
 
     @Test

@@ -1,11 +1,11 @@
 package onsite.systemdesign;
 
+import static onsite.systemdesign.Facts.ceiling;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import onsite.exercise.interview.Grade;
 import onsite.systemdesign.WalkthroughQuiz.Question;
 import onsite.systemdesign.session.DesignEvent;
 import onsite.systemdesign.session.DesignPhase;
@@ -32,7 +32,7 @@ class WalkthroughQuizTest {
         IntStream.range(0, 6).forEach(_ -> candidate.chooses(false));
         assertThat(candidate.heard()).startsWith("The cache dies.");
         assertThat(candidate.now().practice().answers()).hasSize(6);
-        assertThat(candidate.runsFaults().at(40).ends().vote()).contains(Grade.STRONG_YES);
+        assertThat(ceiling(candidate.agrees().runsFaults().at(40).ends())).isEmpty();
     }
 
     @Test

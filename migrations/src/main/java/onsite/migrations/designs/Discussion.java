@@ -8,9 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import onsite.exercise.interview.Level;
-import onsite.rubrics.AnswerType;
-import onsite.rubrics.Prober;
-import onsite.rubrics.Rubric;
+import onsite.migrations.advice.Rubric;
 import onsite.rubrics.Turn.Probe;
 import onsite.systemdesign.DeepDiveQuestion;
 import onsite.systemdesign.session.DesignPhase;
@@ -20,7 +18,7 @@ final class Discussion {
     static final String API = "api";
     static final String DATA = "data";
 
-    private static final Rubric DIVE = AnswerType.DESIGN_DIVE.rubric();
+    private static final Rubric DIVE = Rubric.of("design-dive");
 
     /// The criteria that a deep dive's own question asks for.
     static final Set<String> ASKED_FOR = Set.of("effect", "fix");
@@ -108,11 +106,11 @@ final class Discussion {
     /// Outside a deep dive, the only prepared questions are those that fit any claim about a design.
     private static Rubric general(DesignPhase phase, String topic) {
         List<String> deeper = switch (topic) {
-            case API -> AnswerType.DESIGN_API.rubric().deeper();
-            case DATA -> AnswerType.DESIGN_DATA.rubric().deeper();
+            case API -> Rubric.of("design-api").deeper();
+            case DATA -> Rubric.of("design-data").deeper();
             default -> phase.compareTo(DesignPhase.DESIGN) < 0 ? List.of() : DIVE.deeper();
         };
-        return new Rubric(phase.label(), List.of(), List.of(), deeper);
+        return new Rubric(List.of(), List.of(), deeper);
     }
 
     private Progress progress(String dive, DesignPhase phase) {

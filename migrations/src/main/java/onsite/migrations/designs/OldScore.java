@@ -3,12 +3,12 @@ package onsite.migrations.designs;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Optional;
-import onsite.coach.mock.Scorecard;
 import onsite.coach.session.ScoreRow;
 import onsite.coach.session.SessionScore;
 import onsite.exercise.KebabCaseEnum;
 import onsite.exercise.interview.Grade;
 import onsite.exercise.text.HumanFormat;
+import onsite.migrations.rounds.Scorecard;
 
 /// The score of an interview that ended before format 228, as its debrief showed it.
 final class OldScore {

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -22,6 +23,8 @@ public record Journal(Database database, long person) {
     /// @param explained whether it has its verdict, and nothing more will be measured
     public record Submitted(String id, String exercise, String language, String files, Instant at, boolean explained) {}
 
+    public record Draft(String language, String source, Instant at) {}
+
     /// Oldest first, without tombstones and rows that aren't JSON.
     public List<Entry> entries(String kind) {
         return select("kind = ?", kind);
@@ -29,6 +32,37 @@ public record Journal(Database database, long person) {
 
     public List<Entry> entries(String kind, String id) {
         return select("kind = ? and id = ?", kind, id);
+    }
+
+    /// The latest version; empty if a tombstone follows it.
+    public Optional<Entry> current(String kind, String id) {
+        String query =
+                "select n, body, at from entries where person = ? and kind = ? and id = ? order by at desc, n desc limit 1";
+        return database
+                .list(
+                        query,
+                        row -> entry(
+                                row.getLong(1), id, Objects.requireNonNullElse(row.getString(2), ""), row.getLong(3)),
+                        person,
+                        kind,
+                        id)
+                .stream()
+                .flatMap(Optional::stream)
+                .findFirst();
+    }
+
+    /// @param places an SQL pattern
+    public Optional<Draft> latestDraft(String places) {
+        String query =
+                "select language, source, at from drafts where person = ? and place like ? and version is not null order by at desc, n desc limit 1";
+        return database
+                .list(
+                        query,
+                        row -> new Draft(row.getString(1), row.getString(2), Instant.ofEpochMilli(row.getLong(3))),
+                        person,
+                        places)
+                .stream()
+                .findFirst();
     }
 
     /// @param ids an SQL pattern
@@ -71,6 +105,11 @@ public record Journal(Database database, long person) {
 
     public void delete(Entry entry) {
         database.update("delete from entries where n = ?", entry.n());
+    }
+
+    /// Tombstones and damaged rows go, too.
+    public void deleteAll(String kind) {
+        database.update("delete from entries where person = ? and kind = ?", person, kind);
     }
 
     /// Times for an id always increase, so it may get a later one.

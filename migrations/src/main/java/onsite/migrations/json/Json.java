@@ -18,9 +18,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.ser.std.StdDelegatingSerializer;
 import com.fasterxml.jackson.databind.util.StdConverter;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.exercise.KebabCaseEnum;
@@ -63,6 +67,15 @@ public final class Json {
         }
     }
 
+    /// @param name of a file beside the class
+    public static JsonNode resource(Class<?> owner, String name) {
+        try (InputStream in = Objects.requireNonNull(owner.getResourceAsStream(name), name)) {
+            return MAPPER.readTree(in);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     public static ArrayNode array(Stream<? extends JsonNode> elements) {
         ArrayNode array = MAPPER.createArrayNode();
         elements.forEach(array::add);
@@ -95,6 +108,12 @@ public final class Json {
                     @Override
                     public Long convert(Duration duration) {
                         return duration.toMillis();
+                    }
+                }))
+                .addDeserializer(Duration.class, new StdDelegatingDeserializer<>(new StdConverter<Long, Duration>() {
+                    @Override
+                    public Duration convert(Long millis) {
+                        return Duration.ofMillis(millis);
                     }
                 }))
                 .addDeserializer(Instant.class, new StdDelegatingDeserializer<>(new StdConverter<Long, Instant>() {

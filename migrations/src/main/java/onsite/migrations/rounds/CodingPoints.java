@@ -7,12 +7,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import onsite.coach.mock.CodingEvidence;
-import onsite.coach.mock.CodingEvidence.Attempt;
-import onsite.coach.mock.CodingEvidence.Plan;
-import onsite.coach.mock.CodingEvidence.Questioned;
-import onsite.coach.mock.CodingScore;
-import onsite.coach.mock.Scorecard;
 import onsite.coach.mock.TargetComplexity;
 import onsite.exercise.ComplexityClass;
 import onsite.exercise.Problem;
@@ -21,6 +15,9 @@ import onsite.interviewer.Costs;
 import onsite.interviewer.Intent;
 import onsite.interviewer.Move;
 import onsite.migrations.json.Journal;
+import onsite.migrations.rounds.CodingEvidence.Attempt;
+import onsite.migrations.rounds.CodingEvidence.Plan;
+import onsite.migrations.rounds.CodingEvidence.Questioned;
 import onsite.migrations.rounds.OldItem.Approach;
 import onsite.migrations.rounds.OldItem.Asked;
 
@@ -44,15 +41,8 @@ record CodingPoints(Journal journal, OldRound round, OldItem item, Problem probl
                 item.approaches.stream().map(this::plan).toList(),
                 attempts(),
                 hintTimes(help.hints(solved)),
-                item.replies.keySet().stream()
-                        .filter(seq -> item.spoken(seq)
-                                .filter(it -> it.move() == Move.CHALLENGE && it.help() > 0)
-                                .isPresent())
-                        .map(item::at)
-                        .toList(),
+                item.counterexamples().stream().map(item::at).toList(),
                 help.hadReadSolution(solved),
-                false,
-                false,
                 item.isTraced()));
     }
 

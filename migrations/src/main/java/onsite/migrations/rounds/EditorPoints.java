@@ -7,15 +7,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import onsite.coach.mock.EditorExerciseScore;
-import onsite.coach.mock.Scorecard;
-import onsite.coach.mock.TimedStagesScore;
 import onsite.exercise.Verdict;
 import onsite.migrations.json.Journal;
 
 /// Collects the evidence for an exercise in the shared editor, under the rules from before format 227.
 final class EditorPoints {
-    private static final int STAGES_MAX = 9;
+    static final int STAGES_MAX = 9;
     private static final double NEARLY = 0.9;
 
     private record Judged(Journal.Submitted submission, OldVerdict verdict) {
@@ -47,12 +44,13 @@ final class EditorPoints {
                 .flatMap(id -> journal
                         .submissions(id, round.startedAt(), round.endedAt().orElseThrow())
                         .stream())
+                .filter(each -> !round.skips(each.at()))
                 .sorted(Comparator.comparing(Journal.Submitted::at))
                 .toList();
     }
 
     /// The id of the whole exercise, and then that of each early stage.
-    private static List<String> ids(OldItem item) {
+    static List<String> ids(OldItem item) {
         int stages = item.isProblem() || item.isQuestion() ? 0 : STAGES_MAX;
         return IntStream.rangeClosed(0, stages)
                 .mapToObj(stage -> item.exercise().text() + (stage == 0 ? "" : "-stage-" + stage))
@@ -76,7 +74,7 @@ final class EditorPoints {
                 .findFirst()
                 .map(Judged::at)
                 .map(at -> new EditorExerciseScore.Solved(
-                        round.usedUntil(at), help.hadReadSolution(at), help.allHints(at), 0, false));
+                        round.usedUntil(at), help.hadReadSolution(at), help.allHints(at)));
         return new EditorExerciseScore(
                         item.exercise().is("sql") || item.exercise().is("squash"),
                         (int) round.allowed().toMinutes(),

@@ -3,7 +3,6 @@ package onsite.migrations.rounds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import onsite.coach.mock.CodingEvidence.Attempt;
 import onsite.exercise.Judgement;
 import onsite.exercise.Problem;
 import onsite.exercise.Verdict;
@@ -12,8 +11,9 @@ import onsite.interviewer.Brief;
 import onsite.interviewer.Costs;
 import onsite.interviewer.Intent;
 import onsite.interviewer.SaidLine;
+import onsite.migrations.advice.Answer;
 import onsite.migrations.json.Journal;
-import onsite.rubrics.Answer;
+import onsite.migrations.rounds.CodingEvidence.Attempt;
 
 /// Rebuilds the conversation about a coding problem in a round of an earlier version, which didn't store its words.
 ///

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.coach.evidence.ExpectedTime;
-import onsite.coach.mock.CodingEvidence.Tested;
 import onsite.exercise.Problem;
 import onsite.exercise.interview.RoundType;
 import onsite.interviewer.Brief;
@@ -18,6 +17,7 @@ import onsite.interviewer.Topic;
 import onsite.migrations.Exercises;
 import onsite.migrations.json.Journal;
 import onsite.migrations.records.Remark;
+import onsite.migrations.rounds.CodingEvidence.Tested;
 
 /// The part of an exercise's conversation that an earlier version held without storing its words.
 record OldConversation(Journal journal, Exercises exercises, OldRound round, OldItem item) {
@@ -32,7 +32,7 @@ record OldConversation(Journal journal, Exercises exercises, OldRound round, Old
 
     List<SaidLine> lines() {
         Optional<Problem> problem = exercises.problem(item.exercise());
-        Optional<Brief> brief = exercises.brief(item.type(), item.exercise());
+        Optional<Brief> brief = exercises.brief(item.type(), item.exercise(), 1);
         boolean isScripted = problem.isPresent() && brief.isPresent();
         List<SaidLine> lines = new ArrayList<>();
         if (!round.beganWithConversations()) {

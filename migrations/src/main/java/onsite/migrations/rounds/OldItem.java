@@ -18,6 +18,7 @@ import onsite.interviewer.Intent;
 import onsite.interviewer.Move;
 import onsite.interviewer.Reply;
 import onsite.interviewer.Topic;
+import onsite.migrations.json.Journal;
 import onsite.migrations.json.Json;
 
 /// One exercise of an [OldRound]. A `seq` is the position of an event in the round.
@@ -50,11 +51,17 @@ final class OldItem {
     /// The time that it had taken at each of its events.
     final NavigableMap<Integer, Duration> clock = new TreeMap<>();
 
+    final NavigableMap<Integer, String> said = new TreeMap<>();
     int stage;
     int stageSeq;
     Optional<Costs> complexity = Optional.empty();
     int complexitySeq;
     String notes = "";
+
+    /// The address of its interview, if that ran on its own page.
+    String room = "";
+
+    boolean hadTime;
     Optional<Result> result = Optional.empty();
 
     private final int index;
@@ -68,6 +75,7 @@ final class OldItem {
 
     void spend(Duration time) {
         used = used.plus(time);
+        hadTime = true;
     }
 
     void take(OldRound.Event event, int seq) {
@@ -106,6 +114,8 @@ final class OldItem {
             case "run" -> body.optional("submission").ifPresent(id -> runs.add(new Sent(seq, id.asText())));
             case "submitted" ->
                 body.optional("submission").ifPresent(id -> submissions.add(new Sent(seq, id.asText())));
+            case "said" -> said.put(seq, text);
+            case "opened" -> room = body.path("address").asText();
             case "notes" -> notes = text;
             case "scored" ->
                 result = Optional.of(new Result(
@@ -234,11 +244,40 @@ final class OldItem {
         return reply(seq).path("model").asText();
     }
 
-    /// Whether the candidate wrote an answer to a question.
-    boolean hasWritten() {
-        return !notes.isBlank()
-                || asked.stream()
-                        .anyMatch(each ->
-                                each.intent() == Intent.ANSWER && !each.text().isBlank());
+    /// What a reply said about the facts, before its own words.
+    String answer(int seq) {
+        return reply(seq).at("/spoken/answer").asText();
+    }
+
+    /// The replies in which the interviewer pointed to a failing case.
+    List<Integer> counterexamples() {
+        return replies.keySet().stream()
+                .filter(seq -> spoken(seq)
+                        .filter(it -> it.move() == Move.CHALLENGE && it.help() > 0)
+                        .isPresent())
+                .toList();
+    }
+
+    /// The id of its interview; empty unless that ran on its own page.
+    String session() {
+        return room.substring(room.lastIndexOf('/') + 1);
+    }
+
+    boolean isSolved(Journal journal) {
+        return submissions.stream()
+                .flatMap(sent -> OldVerdict.of(journal, sent.id()).stream())
+                .anyMatch(OldVerdict::isAccepted);
+    }
+
+    List<String> answers() {
+        return asked.stream()
+                .filter(each -> each.intent() == Intent.ANSWER)
+                .map(Asked::text)
+                .toList();
+    }
+
+    /// The candidate's answers and notes.
+    String written() {
+        return (String.join("\n", answers()) + "\n" + notes).strip();
     }
 }

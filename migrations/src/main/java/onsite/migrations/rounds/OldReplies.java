@@ -3,7 +3,6 @@ package onsite.migrations.rounds;
 import java.util.Optional;
 import onsite.catalog.InputNotation;
 import onsite.coach.mock.BigO;
-import onsite.coach.mock.CodingEvidence.Attempt;
 import onsite.coach.mock.TargetComplexity;
 import onsite.exercise.ComplexityClass;
 import onsite.exercise.Problem;
@@ -12,6 +11,7 @@ import onsite.exercise.interview.RoundType;
 import onsite.exercise.text.HumanFormat;
 import onsite.interviewer.Brief;
 import onsite.interviewer.Costs;
+import onsite.migrations.rounds.CodingEvidence.Attempt;
 import onsite.migrations.rounds.OldItem.Approach;
 
 /// The words with which earlier versions replied to an approach, a failed submission or a stated complexity.
@@ -107,7 +107,7 @@ record OldReplies(Problem problem, Brief brief, OldItem item, OldRound round) {
     Optional<String> doubt(Costs costs, Attempt accepted) {
         ComplexityClass expected = problem.complexity().time();
         Optional<ComplexityClass> time = ComplexityClass.of(costs.time());
-        if (time.isPresent() && !goal().isRight(time.get(), accepted)) {
+        if (time.isPresent() && !accepted.takes(time.get(), goal())) {
             return Optional.of("Are you sure it's " + BigO.of(time.get()) + "? Go through your loops again." + size());
         }
         if (accepted.isSlow() || accepted.growth(expected).compareTo(expected) > 0) {

@@ -13,7 +13,7 @@ import onsite.exercise.interview.Grade;
 import onsite.exercise.interview.RoundType;
 import onsite.migrations.json.Json;
 
-/// A mock round, replayed as far as the versions before format 229 knew its events.
+/// A mock round, replayed from the events of format 232 and earlier.
 final class OldRound {
     private static final Duration UNDO_END_MAX = Duration.ofMinutes(1);
 
@@ -25,11 +25,15 @@ final class OldRound {
     private final List<Event> events;
     private final JsonNode plan;
     private final List<OldItem> items = new ArrayList<>();
-    private final Map<String, Grade> grades = new TreeMap<>();
+    private final int planned;
+    private Map<String, Grade> grades = Map.of();
     private int current;
     private Optional<Instant> runningSince;
     private Optional<Event> end = Optional.empty();
-    private boolean hasGuessed;
+    private Optional<Grade> guess = Optional.empty();
+    private Map<String, Grade> ownGrades = Map.of();
+    private String remark = "";
+    private Optional<Event> retried = Optional.empty();
 
     OldRound(String id, List<Event> events) {
         this.id = id;
@@ -37,6 +41,7 @@ final class OldRound {
         plan = events.getFirst().old();
         runningSince = Optional.of(startedAt());
         events.getFirst().body().path("items").forEach(item -> items.add(new OldItem(items.size(), item)));
+        planned = items.size();
         for (int seq = 1; seq < events.size(); seq++) {
             take(events.get(seq), seq);
         }
@@ -46,9 +51,21 @@ final class OldRound {
         JsonNode body = event.body();
         int index = body.path("item").asInt(-1);
         switch (event.kind()) {
-            case "predicted" ->
-                hasGuessed |= end.isPresent()
-                        && (body.has("guess") || !body.path("grades").isEmpty());
+            case "predicted" -> guess = guess.or(() -> end.flatMap(_ -> guessed(body)));
+            case "retried" -> {
+                if (end.isEmpty() && retried.isEmpty()) {
+                    retried = Optional.of(event);
+                    stop(Instant.ofEpochMilli(body.path("before").asLong()));
+                    runningSince = Optional.of(event.at());
+                }
+            }
+            case "extra" -> {
+                if (end.isEmpty()) {
+                    lap(event.at());
+                    current = items.size();
+                    items.add(new OldItem(current, body.path("problem")));
+                }
+            }
             case "graded" -> grade(body);
             case "paused" -> stop(event.at());
             case "resumed" -> resume(event.at());
@@ -69,18 +86,35 @@ final class OldRound {
         }
     }
 
+    private static Optional<Grade> guessed(JsonNode predicted) {
+        return predicted
+                .optional("guess")
+                .map(grade -> Json.read(grade, Grade.class))
+                .or(() -> Optional.of(gradesIn(predicted).values())
+                        .filter(all -> !all.isEmpty())
+                        .map(RoundScore::vote));
+    }
+
+    private static Map<String, Grade> gradesIn(JsonNode event) {
+        Map<String, Grade> all = new TreeMap<>();
+        event.path("grades").forEachEntry((criterion, grade) -> all.put(criterion, Json.read(grade, Grade.class)));
+        return all;
+    }
+
     private void grade(JsonNode graded) {
-        if (end.isPresent()
-                && !graded.path("grades").isEmpty()
-                && graded.path("by").asText().equals("interviewer")) {
-            grades.clear();
-            graded.path("grades")
-                    .forEachEntry((criterion, grade) -> grades.put(criterion, Json.read(grade, Grade.class)));
+        if (end.isEmpty() || graded.path("grades").isEmpty()) {
+            return;
+        }
+        if (graded.path("by").asText().equals("interviewer")) {
+            grades = gradesIn(graded);
+            remark = graded.path("remark").asText("");
+        } else {
+            ownGrades = gradesIn(graded);
         }
     }
 
     private void resume(Instant at) {
-        if (!hasGuessed
+        if (guess.isEmpty()
                 && grades.isEmpty()
                 && endedAt()
                         .filter(ended -> ended.plus(UNDO_END_MAX).isAfter(at))
@@ -138,8 +172,32 @@ final class OldRound {
         return "round/" + id + "/" + item.index();
     }
 
+    /// Without the extras.
     List<OldItem> items() {
-        return items;
+        return items.subList(0, planned);
+    }
+
+    /// The problems that the candidate asked for with time to spare.
+    List<OldItem> extras() {
+        return items.subList(planned, items.size());
+    }
+
+    boolean reached(OldItem item) {
+        return item.index() == current || item.hadTime || !item.clock.isEmpty();
+    }
+
+    /// The time on an exercise's own clock at a moment.
+    Duration usedOn(OldItem item, Instant moment) {
+        OldRound then = asOf(moment);
+        return then.items
+                .get(item.index())
+                .used()
+                .plus(then.current == item.index() ? then.running(moment) : Duration.ZERO);
+    }
+
+    /// When the event with this sequence number happened.
+    Instant at(int seq) {
+        return events.get(Math.clamp(seq, 0, events.size() - 1)).at();
     }
 
     /// The event's fields as they were stored.
@@ -168,6 +226,61 @@ final class OldRound {
         return grades;
     }
 
+    String remark() {
+        return remark;
+    }
+
+    Map<String, Grade> ownGrades() {
+        return ownGrades;
+    }
+
+    Optional<Grade> guess() {
+        return guess;
+    }
+
+    /// The id of its loop; may be empty.
+    String loop() {
+        return plan.path("loop").asText();
+    }
+
+    /// Whether its words could go to a reader, according to its converted plan.
+    boolean takesReader() {
+        return events.getFirst().body().path("reader").asBoolean();
+    }
+
+    boolean isRetry() {
+        return retried.isPresent();
+    }
+
+    /// Whether a time lies in the part of the first round that this retry left out.
+    boolean skips(Instant time) {
+        return retried.filter(event ->
+                        time.toEpochMilli() >= event.body().path("before").asLong() && time.isBefore(event.at()))
+                .isPresent();
+    }
+
+    /// Whether it stored the interviewer's words and the code at each turn.
+    boolean isRetraceable() {
+        return end.filter(event -> event.body().path("retraceable").asBoolean()).isPresent();
+    }
+
+    boolean isAssessment() {
+        return plan.path("items")
+                .valueStream()
+                .anyMatch(item -> item.path("assessed").asBoolean());
+    }
+
+    boolean isMostlyTalk() {
+        long talk = items().stream()
+                .filter(OldItem::isQuestion)
+                .mapToLong(item -> item.allotted().toMinutes())
+                .sum();
+        return 2 * talk
+                > items().stream()
+                        .mapToLong(item -> item.allotted().toMinutes())
+                        .sum();
+    }
+
     boolean isShared() {
         return plan.path("shared").asBoolean();
     }
@@ -178,9 +291,12 @@ final class OldRound {
     }
 
     boolean needsReader() {
-        return hasReaders()
-                && items.stream()
-                        .anyMatch(item -> item.isQuestion() || item.exercise().is("design"));
+        return hasReaders() && asksForWords();
+    }
+
+    boolean asksForWords() {
+        return items.stream()
+                .anyMatch(item -> item.isQuestion() || item.exercise().is("design"));
     }
 
     /// True from format 227 on.
@@ -198,6 +314,6 @@ final class OldRound {
     }
 
     boolean hasUnspokenReplies() {
-        return items.stream().anyMatch(item -> item.unspoken().findAny().isPresent());
+        return items().stream().anyMatch(item -> item.unspoken().findAny().isPresent());
     }
 }

@@ -10,11 +10,11 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import onsite.catalog.InputNotation;
-import onsite.coach.mock.CodingEvidence.Tested;
 import onsite.exercise.AnswerCheckerType;
 import onsite.exercise.Problem;
 import onsite.exercise.Verdict;
 import onsite.migrations.json.Journal;
+import onsite.migrations.rounds.CodingEvidence.Tested;
 import onsite.migrations.rounds.OldItem.OwnTest;
 
 /// Checks the tests that a candidate wrote for a coding problem.

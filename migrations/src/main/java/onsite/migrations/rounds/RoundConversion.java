@@ -2,7 +2,6 @@ package onsite.migrations.rounds;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -21,6 +20,18 @@ public record RoundConversion(Journal journal, Exercises exercises) {
                 convert(id, entries);
             }
         });
+        journal.entries("loop-decision").forEach(entry -> journal.rewrite(entry, RoundConversion::identifyResults));
+    }
+
+    /// A decision knows each round's result by its vote, and by whether a reader gave that.
+    private static void identifyResults(ObjectNode decision) {
+        for (JsonNode each : decision.path("rounds")) {
+            if (each instanceof ObjectNode round && round.has("words")) {
+                boolean hadReader = round.at("/words/read").isObject()
+                        || !round.at("/words/grades").isEmpty();
+                round.put("read", hadReader && round.hasNonNull("vote")).remove(List.of("work", "words"));
+            }
+        }
     }
 
     private void convert(String id, List<Journal.Entry> entries) {
@@ -40,9 +51,11 @@ public record RoundConversion(Journal journal, Exercises exercises) {
                         .forEach(end -> end.body().put("retraceable", false));
             }
             round.items().forEach(item -> Database.attempt(() -> storeLines(round, item)));
-            if (round.isUnderOldRules()) {
-                var _ = Database.attempt(() -> storeResult(round));
+            if (round.endedAt().isPresent()) {
+                storeOutcome(new FinishedRound(journal, exercises, round));
+                new RatedPractice(journal, round).store(round.endedAt().orElseThrow());
             }
+            events = events.stream().map(event -> withoutSteps(round, event)).toList();
         }
         for (int i = 0; i < entries.size(); i++) {
             ObjectNode happened = Json.object().set("body", events.get(i).body());
@@ -50,6 +63,16 @@ public record RoundConversion(Journal journal, Exercises exercises) {
                     entries.get(i),
                     happened.put("kind", MockEvents.name(events.get(i).kind())));
         }
+    }
+
+    /// Guesses and grades are in the debrief now, and an end that was undone was a pause.
+    private static OldRound.Event withoutSteps(OldRound round, OldRound.Event event) {
+        if (event.kind().equals("predicted") || event.kind().equals("graded")) {
+            return new OldRound.Event("item", Json.object().put("item", -1), event.old(), event.at());
+        }
+        boolean wasUndone = event.kind().equals("ended")
+                && round.endedAt().filter(end -> !event.at().isBefore(end)).isEmpty();
+        return wasUndone ? new OldRound.Event("paused", Json.object(), event.old(), event.at()) : event;
     }
 
     /// Later events are known by their position, so one that's unreadable becomes one that has no effect.
@@ -97,16 +120,11 @@ public record RoundConversion(Journal journal, Exercises exercises) {
         return true;
     }
 
-    /// @return whether it had none, and its exercises still exist
-    private boolean storeResult(OldRound round) {
-        Instant ended = round.endedAt().orElseThrow();
-        var result = new OldResult(journal, exercises, round);
-        boolean isDue = result.hasContent()
-                && journal.entries("round-result", round.id()).stream()
-                        .noneMatch(kept -> kept.body().at("/work/ended").asLong() == ended.toEpochMilli());
-        if (isDue) {
-            journal.append("round-result", round.id(), result.json(), ended);
-        }
-        return isDue;
+    private void storeOutcome(FinishedRound finished) {
+        Optional<OldResult.Kept> kept = Database.attempt(
+                        () -> new OldResult(journal, exercises, finished.round()).find(finished))
+                .flatMap(found -> found);
+        kept.ifPresent(it -> Database.attempt(() -> new Measurement(finished, it).store()));
+        var _ = Database.attempt(() -> new RoundDebrief(finished, kept).store());
     }
 }

@@ -1,4 +1,5 @@
-/// Converts mock rounds, and stores the results and conversations that versions before format 229 computed each time.
+/// Converts mock rounds, and stores the conversations, points and advice that older versions computed each time. Start
+/// with [RoundConversion].
 @NullMarked
 package onsite.migrations.rounds;
 

@@ -49,6 +49,23 @@ class JudgementsTest {
     }
 
     @Test
+    void aKatasInterleavingLeavesTheInput() {
+        ObjectNode old = judged("WA");
+        old.putObject("failure").put("message", "An update was lost").put("input", """
+            {"about": "Two hits", "threads": [{"name": "A", "calls": ["hit()"]}],
+             "steps": [{"thread": "A", "line": 7, "code": "count++", "what": "reads", "variable": "count", "value": "0"}],
+             "stuck": [{"thread": "B", "line": 9, "code": "lock.lock()", "lock": "lock", "holder": "A"}]}""");
+
+        ObjectNode now = converted("kata", old);
+
+        assertThat(now.get("evidence")).hasToString("""
+            {"type":"Interleaving","about":"Two hits","threads":[{"name":"A","calls":["hit()"]}],\
+            "steps":[{"thread":"A","code":"count++","what":"reads","variable":"count","value":"0","line":7}],\
+            "stuck":[{"thread":"B","code":"lock.lock()","lock":"lock","holder":"A","line":9}]}""");
+        assertThat(now.get("failure")).hasToString("{\"message\":\"An update was lost\",\"input\":null}");
+    }
+
+    @Test
     void aLabsCasesBecomeMeasurements() {
         ObjectNode old = judged("AC");
         old.putObject("tests").put("total", 40);

@@ -30,7 +30,6 @@ final class EditorRoomTest {
             visit.button("Resume").click();
             assertThat(visit.editor()).isVisible();
             visit.endRound();
-            assertThat(page.locator("main")).containsText("Would they hire you?");
         }
     }
 }

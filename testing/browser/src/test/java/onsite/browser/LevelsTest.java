@@ -40,10 +40,9 @@ final class LevelsTest {
             }
             visit.submit().seeVerdict("Accepted");
             page.locator("#result").getByText("End the round").click();
-            visit.button("Strong yes").click();
 
             assertThat(page.locator("#outcome")).hasText("You passed all 4 levels.");
-            assertThat(page.locator("#score")).hasText("20 of 20: Strong yes, for the code alone");
+            assertThat(page.locator("#standing")).hasText("That's a strong yes.");
             visit.seeNoBarrier("the debrief");
         }
     }

@@ -68,6 +68,27 @@ final class ManualPicturesTest {
                 }
             }""";
 
+    /// True to the round in [#debrief].
+    private static final String DEBRIEF = """
+            Grade: no
+
+            You had the right plan and ended with correct code, but you left the testing to the judge.
+
+            ## Keep doing this
+
+            You named the technique before you coded: "two pointers, one to read and one to write" [1]. You also \
+            said why it works: "duplicates are next to each other" [1].
+
+            ## Trace one input before you submit
+
+            Your first version compares `nums[0]` with `nums[write - 1]`. While `write` is 0, that's the last \
+            element, so `[1]` comes back empty. Next time, say:
+
+            > Let me try the smallest input first. With one element, write is 0, so I need a guard here.
+
+            Level: junior
+            Weaknesses: testing""";
+
     /// The database is sized for the requests that miss the cache.
     private static String feedDesign(long size) {
         return """
@@ -208,8 +229,8 @@ final class ManualPicturesTest {
         page.locator("#submit").click();
         assertThat(page.locator("#runs .verdict").first()).containsText("Accepted");
         visit.endRound();
-        page.locator("[name=guess][value=yes]").click();
-        assertThat(page.locator("#weakest")).isVisible();
+        visit.pasteDebrief(DEBRIEF);
+        assertThat(page.locator("#debrief-text a[href^='#line-']")).hasCount(2);
         resize(visit, 1100, 900);
         saveWindow(page, "debrief");
     }

@@ -17,13 +17,6 @@ final class MockLoopTest {
     private static final int LOOPS_ROUNDS = 5;
     private static final double VERDICT_MILLIS = 300_000;
 
-    private static void grade(Locator form, String grade) {
-        Locator choices = form.locator("input[value='" + grade + "']");
-        assertThat(choices.first()).isAttached(); // the page may still be on its way
-        choices.all().forEach(Locator::check);
-        form.locator("button").click();
-    }
-
     private static void say(Page page, String words) {
         page.locator("#own-question").fill(words);
         page.locator("#own-question").press("Enter");
@@ -92,23 +85,14 @@ final class MockLoopTest {
             visit.button("Keep going").click();
             assertThat(page.locator("#ending")).isHidden();
             visit.endRound();
-            visit.button("Undo").click();
-            assertThat(page.locator(".cm-content")).isVisible();
-            visit.endRound();
-            assertThat(page.locator("h1")).hasText("Would they hire you?");
-            assertThat(page.locator(".scores")).hasCount(0);
-            page.waitForLoadState();
-            page.keyboard().press("4");
-            assertThat(page.locator("#guessed")).hasText("You guessed strong yes.");
-            assertThat(page.locator("#score")).hasText("19 of 20: Yes, for the code alone");
-            assertThat(page.locator("#weakest")).containsText("You only tested an example");
-            assertThat(page.locator(".scores")).containsText("You asked about the problem first.");
+            assertThat(page.locator("#outcome")).containsText("Accepted");
+            assertThat(page.locator("#standing")).containsText("it counts as a yes, for the code alone");
+            assertThat(page.locator("#facts")).containsText("Submissions");
             page.locator("#conversation summary").click();
             assertThat(page.locator("#conversation")).containsText("O(n) time and space");
-            page.locator("#own-grades summary").click();
-            grade(page.locator("#own-grades form"), "no");
-            assertThat(page.locator("#guessed")).containsText("Your own grade: no.");
-            assertThat(page.locator("#score")).hasText("19 of 20: Yes, for the code alone");
+            visit.pasteDebrief("Grade: no\n\nYou only tested an example.");
+            assertThat(page.locator("#outcome")).hasText("No.");
+            assertThat(page.locator("#standing")).hasCount(0);
         }
     }
 
@@ -157,7 +141,7 @@ final class MockLoopTest {
             assertThat(page.locator("h1")).hasText("Not decided yet");
             assertThat(page.locator("#reasons")).containsText("of 5 rounds don't count");
             assertThat(page.locator("#rounds")).containsText(": Accepted");
-            assertThat(page.locator("#rounds")).containsText("Well done in round 1");
+            assertThat(page.locator("#rounds")).containsText("Graded by a friend.");
             candidate.open("/mocks");
             assertThat(page.locator(".tasks").first()).containsText("Not decided yet");
             page.goBack();
@@ -190,11 +174,10 @@ final class MockLoopTest {
         assertThat(page).hasURL(room);
         page.locator("header form[action$='/end'] button").click();
         candidate.button("End the interview").click();
-        page.locator(".guesses button[value=yes]").click();
+        assertThat(page.locator("#outcome")).isVisible();
         page.locator(".next a").click();
         assertThat(page.locator("main")).containsText("Here's my last question.");
         candidate.endRound();
-        page.locator("button[value=yes]").click();
         page.locator(".next a").click();
         assertThat(page.locator("#rounds > li").nth(round - 1)).containsText("Doesn't count");
     }
@@ -230,21 +213,23 @@ final class MockLoopTest {
         seeAccepted(beside.locator("#work"));
     }
 
-    /// The round is ended, predicted, and graded by the interviewer.
+    /// The round is ended, and graded by the interviewer.
     private static void over(Visit candidate, Visit interviewer, int round) {
         Page page = candidate.page();
-        Locator rubric = interviewer.page().locator("#rubric-panel form");
-        candidate.endRoundOfAnyKind();
-        assertThat(page.locator("#outcome")).isVisible();
-        rubric.locator("#remark").fill("Well done in round " + round);
-        grade(rubric, "yes");
-        assertThat(interviewer.page().locator("#graded")).isVisible();
+        Locator form = interviewer.page().locator("#rubric-panel form");
+        candidate.endRound();
+        form.locator("#remark").fill("Well done in round " + round);
+        form.locator("input[value=yes]").check();
+        form.locator("button").click();
+        assertThat(form.locator("#effect")).isVisible();
         page.reload();
         assertThat(page.locator("main")).containsText("Well done in round " + round);
         page.locator(".next a").click();
         Locator row = page.locator("#rounds > li").nth(round - 1);
-        if (round == 1) { // only the first solved anything
-            assertThat(row).containsText(" of 20");
+        if (round == 1) { // it solved only one of its two problems, which rules out a yes
+            assertThat(row).containsText(Pattern.compile("Graded by a friend.\\s+No\\s*$"));
+        } else if (round == LOOPS_ROUNDS) { // it's behavioral, and a friend hears what isn't typed
+            assertThat(row).containsText(Pattern.compile("Graded by a friend.\\s+Yes\\s*$"));
         } else {
             assertThat(row).containsText(Pattern.compile("Doesn't count|Not graded"));
         }

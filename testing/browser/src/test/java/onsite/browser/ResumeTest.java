@@ -35,7 +35,7 @@ final class ResumeTest {
             page.locator("#notes").fill("I profiled the checkout, and replaced forty queries with one.");
             page.locator("#send-answer").click();
             assertThat(page.locator("#talk-log .latest")).containsText("?");
-            visit.endRoundWithoutGuess();
+            visit.endRound();
             assertThat(page.locator("main")).containsText("Résumé: " + LINE);
         }
     }

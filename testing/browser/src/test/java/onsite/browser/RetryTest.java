@@ -2,14 +2,13 @@ package onsite.browser;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 
-import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import java.util.List;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// "Try that moment again" reopens a round as it was, and changes no result.
+/// "Try again from line …" reopens a round as it was, and changes no result.
 @ExtendWith(Stage.class)
 final class RetryTest {
     private static final String PROBLEM = "remove-duplicates-sorted";
@@ -26,19 +25,16 @@ final class RetryTest {
             assertThat(page.locator("#runs .verdict").first()).containsText("Wrong Answer");
             submitSolution(visit);
             visit.endRound();
-            page.locator("[name=guess][value=yes]").click();
-            assertThat(page.locator("#weakest")).containsText("del nums[i]");
-            visit.seeNoBarrier("things to work on");
             String debrief = page.url();
             List<String> before = standing(visit, debrief);
 
-            retry(page.locator("#weakest"));
+            retry(page, "del nums[i]");
 
             assertThat(visit.editor()).containsText("del nums[i]");
             assertThat(page.locator("#talk-log")).containsText("I'll delete each duplicate");
             assertThat(page.locator("#runs .verdict")).hasCount(0);
             submitSolution(visit);
-            visit.endRoundWithoutGuess();
+            visit.endRound();
             assertThat(page.locator("#result")).containsText("Your first result stays as it was.");
             assertThat(page.locator("#then-and-now > div").first()).containsText("Wrong Answer");
             assertThat(page.locator("#then-and-now > div").last()).not().containsText("Wrong Answer");
@@ -57,12 +53,11 @@ final class RetryTest {
             visit.button("Done designing").click();
             assertThat(visit.button("Done designing")).hasCount(0);
             endInterview(visit);
-            page.locator("[name=guess][value=no]").click();
-            assertThat(page.locator("#weakest")).isVisible();
+            assertThat(page.locator("#outcome")).isVisible();
             String debrief = page.url();
             List<String> before = standing(visit, debrief);
 
-            retry(page.locator("#weakest"));
+            retry(page, "I start with the storage.");
 
             assertThat(page.locator("#board")).containsText("Postgres");
             say(page, "#say", "This time, I add a service.");
@@ -74,36 +69,23 @@ final class RetryTest {
     }
 
     @Test
-    void aStoryIsMarkedAndToldAgain(Stage stage) {
+    void aStoryIsToldAgain(Stage stage) {
         try (Visit visit = stage.visit()) {
             Page page = visit.page();
-            do {
-                visit.open("/mocks#other-rounds");
-                page.locator("button[value=behavioral]").click();
-                visit.button("Start the round").click();
-                say(page, "#notes", "I work on pricing.");
-                say(
-                        page,
-                        "#notes",
-                        "Last May, our prices went stale. We rewrote the importer. We tested it for a week.");
-                visit.endRoundWithoutGuess();
-                visit.button("Show the advice now").click();
-                assertThat(page.locator("#weakest")).isVisible();
-            } while (page.getByText("Go through your story").count() == 0); // a few questions ask for an opinion
+            visit.open("/mocks#other-rounds");
+            page.locator("button[value=behavioral]").click();
+            visit.button("Start the round").click();
+            say(page, "#notes", "I work on pricing.");
+            say(page, "#notes", "Last May, our prices went stale. We rewrote the importer. We tested it for a week.");
+            visit.endRound().pasteDebrief("Grade: no\n\nWhich part was yours?");
             String debrief = page.url();
             List<String> before = standing(visit, debrief);
-            page.getByText("Go through your story").click();
-            page.getByLabel("Last May, our prices went stale.").check();
-            visit.seeNoBarrier("marking a story");
-            visit.button("Next").click();
-            assertThat(page.locator(".trail")).containsText("2 of");
-            page.navigate(debrief);
 
-            retry(page.locator("[data-habit=own-part]"));
+            retry(page, "We rewrote");
 
             assertThat(page.locator("#talk-log")).not().containsText("We rewrote");
             say(page, "#notes", "Last May, our prices went stale. I rewrote the importer, and refunds fell by half.");
-            visit.endRoundWithoutGuess();
+            visit.endRound();
             assertThat(page.locator("#then-and-now > div").first()).containsText("We rewrote the importer.");
             assertThat(page.locator("#then-and-now > div").last()).containsText("I rewrote the importer");
             Assertions.assertThat(standing(visit, debrief)).isEqualTo(before);
@@ -118,13 +100,18 @@ final class RetryTest {
         return List.of(
                 readiness,
                 page.locator("#result").innerText(),
-                page.locator("#points").innerText());
+                String.join("", page.locator("#facts").allInnerTexts()));
     }
 
-    private static void retry(Locator item) {
-        item.getByText("Try that moment again").click();
-        assertThat(item.page().locator("#talk-log")).isVisible();
-        item.page().waitForLoadState();
+    /// From the first of the candidate's lines that has these words.
+    private static void retry(Page page, String words) {
+        page.locator("#conversation summary").click();
+        page.locator(".round-lines > .me", new Page.LocatorOptions().setHasText(words))
+                .first()
+                .getByText("Try again from line")
+                .click();
+        assertThat(page.locator("#talk-log")).isVisible();
+        page.waitForLoadState();
     }
 
     private static void submitSolution(Visit visit) {

@@ -104,7 +104,6 @@ final class SharedRoundTest {
 
             jonas.locator("#own-notes .cm-content").click();
             jonas.keyboard().type("Stayed calm");
-            jonas.locator(".grade input[value=strong-yes]").first().check();
             // The second click comes while the first run is pending.
             ines.evaluate("['run', 'submit'].forEach(id => document.getElementById(id).click())");
             for (Visit each : new Visit[] {candidate, interviewer}) {
@@ -125,14 +124,16 @@ final class SharedRoundTest {
         Page jonas = interviewer.page();
         jonas.locator("#end").click();
         jonas.locator("#ending .primary").click();
-        assertThat(jonas.locator("#grading input[value=strong-yes]").first()).isChecked();
+        assertThat(jonas.locator("#grading #bar")).isVisible();
         assertThat(ines.locator("#work")).containsText("# end offline twice");
         assertThat(ines.locator("main")).not().containsText("Stayed calm");
         interviewer.seeNoBarrier("grading a friend");
-        jonas.locator("#grading input[value=yes]").all().forEach(Locator::check);
+        jonas.locator("#grading input[name=grade][value=yes]").check();
+        jonas.locator("#remark").fill("Test before you submit.");
         jonas.getByLabel("Show my notes to Ines").check();
-        interviewer.button("Save grades").click();
-        assertThat(ines.locator("#outcome")).hasText("Jonas voted yes.");
+        interviewer.button("Save").click();
+        assertThat(ines.locator("#outcome")).hasText("Yes.");
+        assertThat(ines.locator("#debrief-text")).hasText("Test before you submit.");
         assertThat(ines.locator("#notes-shown")).containsText("Stayed calm");
         candidate.seeNoBarrier("a friend's debrief");
     }

@@ -162,7 +162,6 @@ final class SpeakingTest {
             speakFor(page, 1);
             String round = page.url().replaceFirst(".*/", "");
             visit.endRound();
-            page.locator(".guesses").waitFor();
             visit.open("/transcripts/" + round);
             assertThat(page.locator("#heard")).containsText("second example", TRANSCRIBED);
             visit.open("/read/round/" + round + "/friend");
@@ -190,7 +189,6 @@ final class SpeakingTest {
             speakFor(page, 1);
             visit.seeNoBarrier("a round that is being recorded");
             visit.endRound();
-            page.locator(".guesses button").first().click();
 
             assertThat(page.locator("#heard"))
                     .containsText(

@@ -74,10 +74,8 @@ final class SystemDesignTest {
             visit.button("Keep going").click();
             visit.button("End interview").click();
             visit.button("End the interview").click();
-            page.locator("[name=guess][value=yes]").click();
-            assertThat(page.locator("h1")).containsText("Not graded yet.");
-            assertThat(page.locator("#words")).hasCount(0);
-            visit.button("Show the advice now").click();
+            assertThat(page.locator("#readers")).containsText("Get your debrief");
+            assertThat(page.locator("#standing")).hasText("It has no grade until somebody reads it.");
             assertThat(page.locator("#words")).containsText("GET /feed?before=ID");
             page.getByText("Practice: how does this system work?").click();
             visit.button("Timelines only hold the IDs of posts").click();
@@ -124,8 +122,7 @@ final class SystemDesignTest {
 
             visit.button("End interview").click();
             visit.button("End the interview").click();
-            page.locator("[name=guess][value=yes]").click();
-            assertThat(page.locator("h1")).containsText("Not graded yet.");
+            assertThat(page.locator("#standing")).hasText("It has no grade until somebody reads it.");
             assertThat(page.locator("#unsimulated")).isVisible();
             visit.seeNoBarrier("the debrief of a pasted design");
         }

@@ -234,7 +234,7 @@ final class TypingTest {
             end.click();
             assertThat(page.locator("#ending-unsaved")).containsText("aren't saved");
             end.click();
-            assertThat(page.locator("#guess")).isVisible();
+            assertThat(page.locator("#outcome")).isVisible();
         }
     }
 

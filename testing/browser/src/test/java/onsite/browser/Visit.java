@@ -162,33 +162,22 @@ final class Visit implements AutoCloseable {
                 AriaRole.BUTTON, new Page.GetByRoleOptions().setName(name).setExact(true));
     }
 
-    /// Ends an interview round, and confirms it.
+    /// Ends an interview round, confirms it, and waits for the debrief.
     Visit endRound() {
-        confirmEnd();
-        assertThat(page.locator("#guess")).isVisible();
-        return this;
-    }
-
-    /// For a round of questions or a retry, which goes straight to its debrief.
-    Visit endRoundWithoutGuess() {
-        confirmEnd();
-        assertThat(page.locator("#advice")).isVisible();
-        return this;
-    }
-
-    /// Guesses yes if the round asks for a guess.
-    Visit endRoundOfAnyKind() {
-        confirmEnd();
-        assertThat(page.locator("#guess, #advice")).isVisible();
-        if (page.locator("#guess").count() > 0) {
-            page.locator("[name=guess][value=yes]").click();
-        }
-        return this;
-    }
-
-    private void confirmEnd() {
         button("End the round").click();
         page.locator("#ending form[action$='/end'] button").click();
+        assertThat(page.locator("#outcome")).isVisible();
+        return this;
+    }
+
+    /// Hands the debrief's request to a chat that passes the check, and pastes its reply.
+    Visit pasteDebrief(String reply) {
+        String request = requireNonNull(page.locator("#request").textContent());
+        page.getByLabel("Paste the chat's whole reply")
+                .fill(reply + "\n" + ScriptedModel.check(request) + ScriptedModel.end(request));
+        button("Show the debrief").click();
+        assertThat(page.locator("#debrief-text")).isVisible();
+        return this;
     }
 
     Locator tab(String name) {

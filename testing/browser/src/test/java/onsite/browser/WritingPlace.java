@@ -29,7 +29,6 @@ enum WritingPlace {
     EMAIL("sent-", "#text", visit -> applying(visit) + "/write/status"),
     CACHE_PATTERN("attempt-", "#code", at("/systems/distributed-cache/patterns/counter")),
     REPAIR("repair-", "textarea.reviewed", WritingPlace::repairing),
-    FOLLOW_UPS("follow-ups-", "#reply-0", WritingPlace::followingUp),
     POSTMORTEM("postmortem-form-", "#write-cause", WritingPlace::afterAShift);
 
     /// Stands for a prefix that depends on the exercise.
@@ -129,19 +128,6 @@ enum WritingPlace {
             assertThat(page.locator(".deciding button[name=number]")).isVisible();
         }
         return path(page) + "?open=repair";
-    }
-
-    private static String followingUp(Visit visit) {
-        String round = visit.post("/mocks/single", "type=behavioral");
-        visit.post(round + "/answer", "item=0&aloud=yes"); // skips the introduction
-        visit.post(round + "/answer", "item=0&text=Last+May,+prices+went+stale.+I+gave+each+a+version.");
-        visit.post(round + "/end", "");
-        String reading = "/read/round/" + round.substring(round.lastIndexOf('/') + 1);
-        Page page = visit.open(reading + "/friend").page();
-        page.locator("input[value=no]").all().forEach(Locator::check);
-        visit.button("Submit the answers").click();
-        assertThat(page.locator("h1")).containsText("more questions");
-        return reading;
     }
 
     private static String afterAShift(Visit visit) {

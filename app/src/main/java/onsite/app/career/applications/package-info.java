@@ -3,7 +3,7 @@
 /// In: the candidate's entries, and data on the typical hiring process. Out: the board, a page per application, its
 /// emails, the interview day, and a calendar. [ApplicationImport] imports applications from a job tracker or a
 /// spreadsheet, and reports each line that it can't parse: [ImportedSpreadsheet] splits the cells, [ImportColumn] and
-/// [ApplicationStatus] recognize the trackers' terms, and [ImportDateParser] parses the dates.
+/// [ApplicationStatus] recognize the trackers' terms, and [onsite.app.platform.text.ImportDateParser] parses the dates.
 /// `onsite.career.application` writes the emails, and decides when to follow up. `tabs.jte` links all pages of Job
 /// search.
 ///

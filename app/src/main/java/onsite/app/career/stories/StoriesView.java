@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import onsite.app.platform.rounds.ReadingView;
+import onsite.app.platform.rounds.FeedbackLink;
 import onsite.app.platform.stories.StoryExampleView;
 import onsite.app.platform.stories.StoryFeedbackView;
 import onsite.career.story.StoryTopicCoverage.Topic;
@@ -36,20 +36,18 @@ public record StoriesView(
     /// @param state its practice status; empty if it was never rehearsed
     /// @param words empty while it has only a name
     public record Told(
-            String id, String title, int uses, String state, StoryFeedbackView story, Optional<ReadingView> words) {
+            String id, String title, int uses, String state, StoryFeedbackView story, Optional<FeedbackLink> words) {
         /// Such as `Yes · Not practiced yet`.
         public String note() {
             String practice = state.isEmpty() ? "Not practiced yet" : state;
-            return words.map(ReadingView::result)
+            return words.map(FeedbackLink::result)
                     .filter(vote -> !vote.isEmpty())
                     .map(vote -> vote + " · " + practice)
                     .orElse(practice);
         }
 
         TopicStatus status(String topic) {
-            return words.flatMap(ReadingView::reading)
-                    .map(reading -> TopicStatus.of(reading, topic))
-                    .orElse(TopicStatus.NO_STORY);
+            return words.map(feedback -> TopicStatus.of(feedback, topic)).orElse(TopicStatus.NO_STORY);
         }
     }
 
@@ -88,7 +86,7 @@ public record StoriesView(
                 case NOT_SHOWN ->
                     stories.getFirst()
                                     .words()
-                                    .flatMap(ReadingView::vote)
+                                    .flatMap(FeedbackLink::vote)
                                     .filter(Grade::isForHiring)
                                     .isPresent()
                             ? "Doesn’t show this"

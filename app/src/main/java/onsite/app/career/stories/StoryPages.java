@@ -130,7 +130,8 @@ record StoryPages(AppContext app) implements Routes {
                 context.formParams("answers").stream()
                         .filter(Slug::isSlug)
                         .limit(ANSWERS_MAX)
-                        .collect(Collectors.toCollection(TreeSet::new)));
+                        .collect(Collectors.toCollection(TreeSet::new)),
+                Optional.of(field(context, "told")));
         Map<String, String> errors = errors(story);
         if (!errors.isEmpty()) {
             context.status(422);

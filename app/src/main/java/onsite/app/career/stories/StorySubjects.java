@@ -1,7 +1,7 @@
 package onsite.app.career.stories;
 
-import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.app.platform.answers.StoryAnswers;
@@ -13,10 +13,10 @@ import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.store.JournalEntry;
 import onsite.app.platform.stories.StoryEntries;
 import onsite.career.story.Story;
+import onsite.debrief.Round;
 import onsite.exercise.interview.Level;
-import onsite.rubrics.Answer;
 
-/// Offers each written story to a reader. Changing its words or its topics discards the reading.
+/// Offers each written story to a reader. Changing its words discards the debrief.
 public record StorySubjects(AppContext app) implements SubjectSource {
     @Override
     public String kind() {
@@ -35,20 +35,16 @@ public record StorySubjects(AppContext app) implements SubjectSource {
     /// Empty while the story has only a name.
     Optional<Subject> of(JournalEntry<Story> saved, Level level) {
         Story story = saved.body();
-        String text = Stream.concat(story.parts().values().stream(), Stream.of(story.numbers()))
+        String text = Stream.of(story.told().stream(), story.parts().values().stream(), Stream.of(story.numbers()))
+                .flatMap(Function.identity())
                 .filter(part -> !part.isBlank())
                 .collect(Collectors.joining("\n\n"));
         if (text.isEmpty()) {
             return Optional.empty();
         }
-        Answer answer =
-                StoryAnswers.of(app.interview(), story, text).withValues(StoryAnswers.values(app.interview(), story));
-        return Optional.of(new Subject(
-                kind() + "/" + saved.id(),
-                story.title(),
-                StoryPages.address(saved.id()),
-                level,
-                List.of(answer),
-                true));
+        Round round = StoryAnswers.round(app.interview(), story, text, level)
+                .withClaims(StoryAnswers.claims(app.interview(), story));
+        return Optional.of(
+                new Subject(kind() + "/" + saved.id(), story.title(), StoryPages.address(saved.id()), round, true));
     }
 }

@@ -1,7 +1,7 @@
 package onsite.app.career.stories;
 
+import onsite.app.platform.rounds.FeedbackLink;
 import onsite.exercise.text.HumanFormat;
-import onsite.rubrics.Reading;
 
 /// How well the candidate's stories serve a topic, best first.
 public enum TopicStatus {
@@ -13,13 +13,13 @@ public enum TopicStatus {
     NOT_SHOWN,
     NO_STORY;
 
-    /// @param reading of a story that claims the topic
-    static TopicStatus of(Reading reading, String topic) {
-        return switch (reading.status()) {
-            case UNREAD, PROBING, UNCONFIRMED -> UNREAD;
-            case STEERED -> NOT_SHOWN;
-            case VOTED -> reading.assessments().getFirst().shows(topic) ? GOOD : NOT_SHOWN;
-        };
+    /// @param feedback on a story that claims the topic
+    static TopicStatus of(FeedbackLink feedback, String topic) {
+        if (feedback.vote().isEmpty()) {
+            return UNREAD;
+        }
+        boolean shows = feedback.debrief().orElseThrow().confirmed().containsKey(topic);
+        return feedback.vote().get().isForHiring() && shows ? GOOD : NOT_SHOWN;
     }
 
     /// Such as `2 unread`.

@@ -47,7 +47,7 @@
           ${told.story().aloud()}
         </p>
         @template.platform.stories.story(story = told.story())
-        @if(told.words().isPresent())@template.platform.rounds.findings(
+        @if(told.words().isPresent())@template.platform.rounds.feedback(
             view = told.words().get(),
             id = "reading-" + told.id(),
             invitation = "This story has no feedback yet.")@endif

@@ -24,6 +24,10 @@
         autocomplete="off" aria-invalid="${view.error("title").isEmpty() ? null : "true"}"
         aria-describedby="title-error">
     <p class="complaint" id="title-error">${view.error("title")}</p>
+    @if(view.story().told().isPresent())
+    <label for="told">As you told it <small>move it into the parts below, or keep it as it is</small></label>
+    <textarea id="told" name="told" rows="8">${view.story().told().get()}</textarea>
+    @endif
     @for(StorySection part : StorySection.values())
     <label for="${part.id()}">${part.label()} <small>${part.asks()}</small></label>
     <textarea id="${part.id()}" name="${part.id()}" rows="${part == StorySection.ACTION ? 8 : 3}"

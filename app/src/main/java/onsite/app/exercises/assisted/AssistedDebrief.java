@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.rounds.DebriefView;
-import onsite.coach.mock.Scorecard;
+import onsite.coach.session.Points;
 import onsite.coach.session.SessionScore;
 import onsite.codebase.assisted.AssistedExercise;
 import onsite.codebase.assisted.TestRun;
@@ -41,7 +41,7 @@ public record AssistedDebrief(AssistedRound round, AssistedScore score, SessionS
                 score.vote(),
                 score.headline(),
                 Optional.empty(),
-                Scorecard.words(score.points(), score.vote()),
+                Points.words(score.points(), score.vote()),
                 score.why(),
                 score.rows());
     }
@@ -54,7 +54,6 @@ public record AssistedDebrief(AssistedRound round, AssistedScore score, SessionS
         return DebriefView.of(
                 exercise().about().name() + ", with an assistant",
                 kept,
-                Optional.empty(),
                 List.of(new DebriefView.Link(
                         "Try again", ExerciseRegistry.address(exercise().id()), "")));
     }

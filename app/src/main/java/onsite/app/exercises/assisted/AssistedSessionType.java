@@ -11,15 +11,14 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import onsite.app.exercises.assisted.ScriptedAssistant.Reply;
-import onsite.app.platform.context.AdviceParts;
 import onsite.app.platform.context.AppContext;
+import onsite.app.platform.context.DebriefParts;
 import onsite.app.platform.context.PerPersonCache;
 import onsite.app.platform.context.RoundPanel;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.context.Workspace;
 import onsite.app.platform.editor.ChangedLines;
 import onsite.app.platform.modelclient.LanguageModelClient;
-import onsite.app.platform.modelclient.TokenUsage;
 import onsite.app.platform.practice.Recommendation;
 import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.rounds.DebriefView;
@@ -62,7 +61,7 @@ public final class AssistedSessionType implements SessionType<AssistedEvent, Ass
             AssistedDebrief debrief,
             DebriefView shared,
             Html help,
-            Optional<AdviceParts> advice,
+            Optional<DebriefParts> parts,
             String address,
             Optional<String> onward,
             Optional<Recommendation> next) {}
@@ -142,18 +141,15 @@ public final class AssistedSessionType implements SessionType<AssistedEvent, Ass
         AssistedExercise exercise = session.state().exercise();
         String mockRound = session.state().mockRound();
         var debrief = AssistedDebrief.of(session.state(), session.score());
-        Optional<AdviceParts> advice = app.panels().advice(app, user, mockRound);
+        Optional<DebriefParts> parts = app.panels().debrief(app, user, mockRound);
         var view = new Over(
                 debrief,
-                app.rooms()
-                        .apply(user.person())
-                        .withOptionalWords(mockRound, debrief.shared())
-                        .withUsage(TokenUsage.of(user.journal(), RoundState.subject(mockRound))),
+                debrief.shared(),
                 app.panels().help(app, user, mockRound),
-                advice,
+                parts,
                 session.address(),
                 onward,
-                advice.map(AdviceParts::next).orElseGet(() -> user.next(exercise.id())));
+                parts.map(DebriefParts::next).orElseGet(() -> user.next(exercise.id())));
         app.show(
                 request,
                 "exercises/assisted/debrief",

@@ -108,7 +108,7 @@ public final class AssistedType implements ExerciseType<AssistedExercise> {
                         .menu(60, "Coding with an assistant")
                         .draw(new ExerciseDraw.InKnownLanguage())
                         .room(room)
-                        .rule(RoundRule.REPORTED_WITH_EXPLANATION)
+                        .rule(RoundRule.REPORTED)
                         .overMcp()
                         .build());
     }

@@ -6,7 +6,7 @@
 @param PageLayout chrome
 @param AssistedSessionType.Over view
 !{var debrief = view.debrief(); var repaired = debrief.repairedAfter(); boolean broken = !debrief.score().failures().isEmpty() && repaired.isEmpty();}
-@template.platform.rounds.debrief(chrome = chrome, view = view.shared(), advice = view.advice().orElse(null), moment = @`
+@template.platform.rounds.debrief(chrome = chrome, view = view.shared(), parts = view.parts().orElse(null), moment = @`
   ${view.help()}
   @if(repaired.isPresent())
   <p class="lead" id="repaired">

@@ -2,7 +2,7 @@ package onsite.app.exercises.codereview;
 
 import java.util.List;
 import java.util.Optional;
-import onsite.app.platform.context.AdviceParts;
+import onsite.app.platform.context.DebriefParts;
 import onsite.app.platform.practice.Recommendation;
 import onsite.app.platform.rounds.DebriefView;
 import onsite.app.platform.web.Html;
@@ -19,7 +19,7 @@ public record ChangeDebrief(
         Optional<String> onward,
         Optional<Recommendation> next,
         Html help,
-        Optional<AdviceParts> advice) {
+        Optional<DebriefParts> parts) {
 
     public ChangeDebrief {
         reviews = List.copyOf(reviews);

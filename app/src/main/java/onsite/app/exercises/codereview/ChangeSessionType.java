@@ -10,15 +10,13 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import onsite.app.platform.context.AdviceParts;
 import onsite.app.platform.context.AppContext;
+import onsite.app.platform.context.DebriefParts;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.context.Workspace;
-import onsite.app.platform.modelclient.TokenUsage;
 import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.rounds.DebriefView;
-import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.session.Session;
 import onsite.app.platform.session.SessionRunner;
 import onsite.app.platform.session.SessionStore;
@@ -114,18 +112,15 @@ record ChangeSessionType(AppContext app, Supplier<ChangeCatalog> catalog)
         ExerciseInfo exercise = CodeReviewFeature.CHANGES;
         String mockRound = session.state().mockRound();
         var again = new DebriefView.Link("Review three more", ExerciseRegistry.address(exercise.id()), "");
-        DebriefView measured = DebriefView.of(exercise.name(), session.score(), Optional.empty(), List.of(again));
-        Optional<AdviceParts> advice = app.panels().advice(app, user, mockRound);
+        DebriefView measured = DebriefView.of(exercise.name(), session.score(), List.of(again));
+        Optional<DebriefParts> parts = app.panels().debrief(app, user, mockRound);
         var debrief = new ChangeDebrief(
-                app.rooms()
-                        .apply(user.person())
-                        .withOptionalWords(mockRound, measured)
-                        .withUsage(TokenUsage.of(user.journal(), RoundState.subject(mockRound))),
+                measured,
                 session.state().submitted(),
                 onward,
-                advice.map(AdviceParts::next).orElseGet(() -> user.next(exercise.id())),
+                parts.map(DebriefParts::next).orElseGet(() -> user.next(exercise.id())),
                 app.panels().help(app, user, mockRound),
-                advice);
+                parts);
         app.show(
                 request,
                 "exercises/codereview/change-debrief",

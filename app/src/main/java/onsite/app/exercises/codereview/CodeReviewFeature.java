@@ -113,7 +113,7 @@ public final class CodeReviewFeature implements Feature {
                 .menu(50, "Code review")
                 .draw(new ExerciseDraw.Chosen(ExerciseRegistry::mockReview))
                 .room(room)
-                .rule(RoundRule.REPORTED_WITH_EXPLANATION)
+                .rule(RoundRule.REPORTED)
                 .script(new CodeReviewScript())
                 .overMcp()
                 .build());

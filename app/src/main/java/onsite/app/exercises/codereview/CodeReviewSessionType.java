@@ -15,15 +15,13 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.app.exercises.concurrency.KataStatement;
-import onsite.app.platform.context.AdviceParts;
 import onsite.app.platform.context.AppContext;
+import onsite.app.platform.context.DebriefParts;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.context.Workspace;
-import onsite.app.platform.modelclient.TokenUsage;
 import onsite.app.platform.practice.PracticeSnapshot;
 import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.registry.ExerciseRegistry;
-import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.session.Session;
 import onsite.app.platform.session.SessionRunner;
 import onsite.app.platform.session.SessionStore;
@@ -133,14 +131,8 @@ record CodeReviewSessionType(
         var measured =
                 ReviewDebrief.of(session.state(), session.score(), exercise, all, onward, user.next(exercise.id()));
         String mockRound = session.state().mockRound();
-        Optional<AdviceParts> advice = app.panels().advice(app, user, mockRound);
-        var debrief = measured.inRound(
-                app.rooms()
-                        .apply(user.person())
-                        .withOptionalWords(mockRound, measured.shared())
-                        .withUsage(TokenUsage.of(user.journal(), RoundState.subject(mockRound))),
-                app.panels().help(app, user, mockRound),
-                advice);
+        Optional<DebriefParts> parts = app.panels().debrief(app, user, mockRound);
+        var debrief = measured.inRound(measured.shared(), app.panels().help(app, user, mockRound), parts);
         app.show(request, "exercises/codereview/debrief", "Debrief: " + exercise.name(), Section.PRACTICE, debrief);
     }
 

@@ -2,34 +2,34 @@ package onsite.app.exercises.codereview;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import onsite.app.platform.answers.Exchanges;
 import onsite.app.platform.answers.Subject;
 import onsite.app.platform.answers.SubjectSource;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
+import onsite.app.platform.rounds.DebriefStore;
+import onsite.app.platform.rounds.FeedbackLink;
 import onsite.app.platform.session.Session;
 import onsite.app.platform.session.SessionStore;
 import onsite.app.platform.store.SubmissionId;
+import onsite.catalog.interview.Bar;
 import onsite.codebase.change.ChangeEvent;
 import onsite.codebase.change.ChangeEvent.Comment;
 import onsite.codebase.change.ChangeReview;
 import onsite.codebase.change.ChangeRound;
 import onsite.codebase.change.PullRequest;
 import onsite.codebase.diff.MultiFileDiff;
-import onsite.rubrics.Answer;
-import onsite.rubrics.AnswerType;
-import onsite.rubrics.Exchange;
-import onsite.rubrics.Finding;
-import onsite.rubrics.Quotes;
-import onsite.rubrics.Reader;
-import onsite.rubrics.Reading;
+import onsite.debrief.Debrief;
+import onsite.debrief.Measured;
+import onsite.debrief.Reader;
+import onsite.debrief.Round;
 
 /// Asks a model or a friend whether the blocking comments name the faults that nothing has proved. The notes give the
 /// faults away, so that waits until every review is in.
 public record CommentSubjects(AppContext app) implements SubjectSource {
     private static final String KIND = "review";
-    private static final String NAMES = "names";
 
     /// The view model of `confirm.jte`.
     ///
@@ -37,26 +37,16 @@ public record CommentSubjects(AppContext app) implements SubjectSource {
     public record View(String address, Optional<String> feedback) {}
 
     private record Question(int change, ChangeReview review, PullRequest.Fault fault) {
-        Answer answer() {
-            PullRequest pull = review.change();
-            List<Exchange> comments = review.unconfirmed().stream()
-                    .map(each -> new Exchange(
-                            "What's wrong with line %d of %s? `%s`"
-                                    .formatted(
-                                            each.line(),
-                                            each.file(),
-                                            pull.line(each.file(), each.line())
-                                                    .orElse("")
-                                                    .strip()),
-                            each.text()))
-                    .toList();
-            String title = pull.faults().size() == 1
-                    ? pull.name()
-                    : pull.name() + ", fault " + (pull.faults().indexOf(fault) + 1);
-            return new Answer(
-                    AnswerType.REVIEW_COMMENT, title, pull.purpose().strip(), Map.of(NAMES, fault.says()), comments);
+
+        Round.Claim claim() {
+            return new Round.Claim(
+                    change + "/" + fault.id(),
+                    "One of their comments on “%s” names this fault, or what it leads to: %s"
+                            .formatted(review.change().name(), fault.says()));
         }
     }
+
+    private record Line(int change, Comment comment) {}
 
     @Override
     public String kind() {
@@ -66,7 +56,7 @@ public record CommentSubjects(AppContext app) implements SubjectSource {
     @Override
     public Optional<Subject> find(UserContext user, String id) {
         var sessions = new SessionStore<>(ChangeSessionType.FORMAT, user.journal(), app.clock(), Optional.empty());
-        return SubmissionId.of(id).flatMap(sessions::find).flatMap(session -> subject(user, session));
+        return SubmissionId.of(id).flatMap(sessions::find).flatMap(session -> subject(app, user, session));
     }
 
     private static List<Question> questions(ChangeRound round) {
@@ -82,58 +72,82 @@ public record CommentSubjects(AppContext app) implements SubjectSource {
         return questions;
     }
 
-    /// It has no follow-up questions, because the comments are final.
-    private static Optional<Subject> subject(UserContext user, Session<ChangeEvent, ChangeRound> session) {
-        if (!session.state().awaitsConfirmation()) {
+    /// Each takes two lines of the timeline: where it is, and what it says.
+    private static List<Line> lines(ChangeRound round) {
+        return questions(round).stream()
+                .flatMap(question ->
+                        question.review().unconfirmed().stream().map(comment -> new Line(question.change(), comment)))
+                .distinct()
+                .toList();
+    }
+
+    private static Optional<Subject> subject(
+            AppContext app, UserContext user, Session<ChangeEvent, ChangeRound> session) {
+        ChangeRound state = session.state();
+        if (!state.awaitsConfirmation()) {
             return Optional.empty();
         }
-        List<Answer> answers =
-                questions(session.state()).stream().map(Question::answer).toList();
-        return Optional.of(new Subject(
-                        KIND + "/" + session.id().text(),
-                        "Your blocking comments",
-                        session.address(),
+        var exchanges = new Exchanges();
+        for (Line line : lines(state)) {
+            PullRequest pull = state.reviews().get(line.change()).change();
+            Comment comment = line.comment();
+            String code = pull.line(comment.file(), comment.line()).orElse("").strip();
+            exchanges.add(
+                    "In “%s”, what's wrong with line %d of %s? %s"
+                            .formatted(pull.name(), comment.line(), comment.file(), code),
+                    comment.text());
+        }
+        String task = questions(state).stream()
+                .map(question -> question.review().change())
+                .distinct()
+                .map(pull -> pull.name() + ": " + pull.purpose().strip())
+                .collect(Collectors.joining("\n", "Grade only these blocking comments. The pull requests:\n", ""));
+        Round round = new Round(
                         user.level(),
-                        answers,
-                        false)
-                .advised(Optional.of(session.events().getLast().at())));
+                        app.interview().bar(Bar.CODE_REVIEW),
+                        task,
+                        exchanges.timeline(),
+                        Measured.NOTHING)
+                .withClaims(questions(state).stream().map(Question::claim).toList());
+        return Optional.of(new Subject(
+                KIND + "/" + session.id().text(), "Your blocking comments", session.address(), round, false));
+    }
+
+    private static Optional<Debrief> debrief(UserContext user, Session<ChangeEvent, ChangeRound> session) {
+        return new DebriefStore(user.journal())
+                .find(KIND + "/" + session.id().text())
+                .filter(Debrief::counts);
     }
 
     static View view(UserContext user, Session<ChangeEvent, ChangeRound> session) {
-        Optional<String> feedback = subject(user, session)
-                .filter(it -> it.reading(user.journal()).status() == Reading.Status.UNREAD)
-                .map(it -> "/read/" + it.key());
-        return new View(session.address(), feedback);
+        boolean isOpen =
+                session.state().awaitsConfirmation() && debrief(user, session).isEmpty();
+        return new View(
+                session.address(),
+                isOpen
+                        ? Optional.of(
+                                FeedbackLink.address(KIND + "/" + session.id().text()))
+                        : Optional.empty());
     }
 
-    /// The comments that a reader quoted as naming a fault.
+    /// The comments in which a reader found a fault.
     static List<ChangeEvent.Confirm> confirmed(UserContext user, Session<ChangeEvent, ChangeRound> session) {
-        Optional<Reading> reading = subject(user, session)
-                .map(it -> it.reading(user.journal()))
-                .filter(it -> it.vote().isPresent());
-        List<Question> questions = questions(session.state());
-        if (reading.isEmpty()
-                || !reading.get()
-                        .isAbout(questions.stream().map(Question::answer).toList())) {
+        Optional<Debrief> debrief = debrief(user, session);
+        if (debrief.isEmpty() || !session.state().awaitsConfirmation()) {
             return List.of();
         }
+        String by = debrief.get().reader().map(CommentSubjects::name).orElse("A model");
+        List<Line> lines = lines(session.state());
         List<ChangeEvent.Confirm> confirmed = new ArrayList<>();
-        for (int i = 0; i < questions.size(); i++) {
-            Question question = questions.get(i);
-            Finding finding = reading.get().assessments().get(i).finding(NAMES);
-            String by = reading.get()
-                    .parts()
-                    .get(i)
-                    .reader()
-                    .map(CommentSubjects::name)
-                    .orElse("A model");
-            Optional<Comment> quoted = question.review().unconfirmed().stream()
-                    .filter(each -> finding.yes()
-                            && Quotes.find(finding.quote(), List.of(each.text()))
-                                    .isPresent())
-                    .findFirst();
-            quoted.ifPresent(it -> confirmed.add(new ChangeEvent.Confirm(
-                    question.change(), it.number(), question.fault().id(), by)));
+        for (Question question : questions(session.state())) {
+            int index = debrief.get().confirmed().getOrDefault(question.claim().id(), 0) / 2 - 1;
+            if (index >= 0 && index < lines.size() && lines.get(index).change() == question.change()) {
+                confirmed.add(new ChangeEvent.Confirm(
+                        question.change(),
+                        lines.get(index).comment().number(),
+                        question.fault().id(),
+                        by));
+            }
         }
         return List.copyOf(confirmed);
     }

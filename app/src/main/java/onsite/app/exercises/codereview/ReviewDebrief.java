@@ -2,12 +2,12 @@ package onsite.app.exercises.codereview;
 
 import java.util.List;
 import java.util.Optional;
-import onsite.app.platform.context.AdviceParts;
+import onsite.app.platform.context.DebriefParts;
 import onsite.app.platform.practice.Recommendation;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.rounds.DebriefView;
 import onsite.app.platform.web.Html;
-import onsite.coach.mock.Scorecard;
+import onsite.coach.session.Points;
 import onsite.coach.session.ScoreRow;
 import onsite.coach.session.SessionResult;
 import onsite.coach.session.SessionScore;
@@ -26,7 +26,7 @@ public record ReviewDebrief(
         Optional<String> onward,
         Optional<Recommendation> next,
         Html help,
-        Optional<AdviceParts> advice) {
+        Optional<DebriefParts> parts) {
 
     public record Named(String name, ProgramReview review) {}
 
@@ -49,15 +49,14 @@ public record ReviewDebrief(
         var shared = DebriefView.of(
                 exercise.name(),
                 score.withRows(rows),
-                Optional.empty(),
                 List.of(new DebriefView.Link("Review five more", ExerciseRegistry.address(exercise.id()), "")));
         return new ReviewDebrief(shared, reviews, onward, next, Html.NONE, Optional.empty());
     }
 
     /// Adds what a mock round knows: the reading of the candidate's words, and the interviewer's help.
-    public ReviewDebrief inRound(DebriefView withWords, Html given, Optional<AdviceParts> advised) {
+    public ReviewDebrief inRound(DebriefView withWords, Html given, Optional<DebriefParts> advised) {
         return new ReviewDebrief(
-                withWords, reviews, onward, advised.map(AdviceParts::next).orElse(next), given, advised);
+                withWords, reviews, onward, advised.map(DebriefParts::next).orElse(next), given, advised);
     }
 
     /// Each row has its exercise's id in place of a name.
@@ -65,7 +64,7 @@ public record ReviewDebrief(
         SessionResult result = round.result();
         String total = round.mockRound().isEmpty()
                 ? round.good() + " of " + round.reviews().size() + " right"
-                : Scorecard.words(result.points(), result.vote());
+                : Points.words(result.points(), result.vote());
         List<ScoreRow> rows = round.answered().stream().map(ReviewDebrief::row).toList();
         return new SessionScore(result.points(), result.vote(), result.headline(), Optional.empty(), total, "", rows);
     }

@@ -2,7 +2,7 @@
 @import onsite.app.platform.web.Markdown
 @param onsite.app.platform.web.PageLayout chrome
 @param ChangeDebrief view
-@template.platform.rounds.debrief(chrome = chrome, view = view.shared(), advice = view.advice().orElse(null), moment = @`${view.help()}`, next = @`
+@template.platform.rounds.debrief(chrome = chrome, view = view.shared(), parts = view.parts().orElse(null), moment = @`${view.help()}`, next = @`
   @if(view.onward().isPresent())
     @template.platform.rounds.onward(address = view.onward().get())
   @elseif(view.next().isPresent())

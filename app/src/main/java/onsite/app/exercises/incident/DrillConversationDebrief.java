@@ -2,12 +2,12 @@ package onsite.app.exercises.incident;
 
 import java.util.List;
 import java.util.Optional;
-import onsite.app.platform.context.AdviceParts;
+import onsite.app.platform.context.DebriefParts;
 import onsite.app.platform.practice.Recommendation;
 import onsite.app.platform.rounds.DebriefView;
-import onsite.app.platform.rounds.ReadingView;
+import onsite.app.platform.rounds.FeedbackLink;
 import onsite.coach.memory.Rating;
-import onsite.coach.mock.Scorecard;
+import onsite.coach.session.Points;
 import onsite.coach.session.SessionScore;
 import onsite.exercise.text.HumanFormat;
 import onsite.incident.drill.Drill;
@@ -25,8 +25,8 @@ public record DrillConversationDebrief(
         String start,
         Optional<String> onward,
         Optional<Recommendation> next,
-        Optional<ReadingView> words,
-        Optional<AdviceParts> advice) {
+        Optional<FeedbackLink> words,
+        Optional<DebriefParts> parts) {
 
     static String subject(Drill drill) {
         return drill.name() + ", incident interview";
@@ -39,7 +39,7 @@ public record DrillConversationDebrief(
                 score.vote(),
                 List.of(score.headline()),
                 missedQuestion(conversation),
-                Scorecard.words(score.points(), score.vote()),
+                Points.words(score.points(), score.vote()),
                 score.withheld(),
                 score.rows());
     }
@@ -58,7 +58,6 @@ public record DrillConversationDebrief(
         return DebriefView.of(
                 subject(conversation.drill()),
                 score,
-                conversation.guess(),
                 List.of(new DebriefView.Link(
                         "Do it with a running shop",
                         start,

@@ -11,11 +11,11 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import onsite.app.platform.context.AdviceParts;
 import onsite.app.platform.context.AppContext;
+import onsite.app.platform.context.DebriefParts;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.registry.ExerciseRegistry;
-import onsite.app.platform.rounds.ReadingView;
+import onsite.app.platform.rounds.FeedbackLink;
 import onsite.app.platform.session.Session;
 import onsite.app.platform.session.SessionRunner;
 import onsite.app.platform.session.SessionStore;
@@ -70,11 +70,8 @@ record DrillConversationType(AppContext app, Function<Slug, Drill> drills)
     }
 
     @Override
-    public Optional<GuessStep<ShiftEvent, DrillConversation>> guessStep() {
-        return Optional.of(new GuessStep<>(
-                "/talk/guess",
-                conversation -> DrillConversationDebrief.subject(conversation.drill()),
-                (session, guess) -> new ShiftEvent.Guess(second(session), guess.id())));
+    public boolean isInterview() {
+        return true;
     }
 
     @Override
@@ -179,20 +176,20 @@ record DrillConversationType(AppContext app, Function<Slug, Drill> drills)
             Optional<String> onward) {
         Drill drill = session.state().drill();
         ExerciseId id = DrillType.id(drill);
-        Optional<ReadingView> words = new IncidentAttemptLog(user.journal(), app.clock())
+        Optional<FeedbackLink> words = new IncidentAttemptLog(user.journal(), app.clock())
                 .find(session.id().text())
-                .flatMap(attempt -> ShiftSubjects.of(user, drill, attempt))
+                .flatMap(attempt -> ShiftSubjects.of(app, user, drill, attempt))
                 .map(subject -> subject.view(user.journal()));
-        Optional<AdviceParts> advice =
-                app.panels().advice(app, user, session.state().mockRound());
+        Optional<DebriefParts> parts =
+                app.panels().debrief(app, user, session.state().mockRound());
         var view = new DrillConversationDebrief(
                 session.state(),
                 session.score(),
                 ExerciseRegistry.address(id),
                 onward,
-                advice.map(AdviceParts::next).orElseGet(() -> user.next(id)),
+                parts.map(DebriefParts::next).orElseGet(() -> user.next(id)),
                 words,
-                advice);
+                parts);
         app.show(request, "exercises/incident/talked", "Debrief: " + drill.name(), Section.MOCK, view);
     }
 }

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.app.platform.practice.Recommendation;
 import onsite.app.platform.registry.ExerciseRegistry;
-import onsite.app.platform.rounds.ReadingView;
+import onsite.app.platform.rounds.FeedbackLink;
 import onsite.app.platform.web.Html;
 import onsite.app.platform.web.Markdown;
 import onsite.exercise.text.HumanFormat;
@@ -27,7 +27,7 @@ import onsite.incident.shift.ShiftEvent;
 ///
 /// @param words the reading of the postmortem and the status updates; empty if there are none
 public record ShiftDebrief(
-        ShiftEvaluation evaluation, String address, Optional<Recommendation> next, Optional<ReadingView> words) {
+        ShiftEvaluation evaluation, String address, Optional<Recommendation> next, Optional<FeedbackLink> words) {
 
     private static final int LABELS_MAX = 4;
 

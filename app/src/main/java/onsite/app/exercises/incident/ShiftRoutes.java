@@ -146,7 +146,7 @@ record ShiftRoutes(Function<Context, DrillService> services) implements Routes {
                     new ShiftEvaluation(shift),
                     attempt.address(),
                     drills.user().next(DrillType.id(drill)),
-                    ShiftSubjects.of(drills.user(), drill, attempt)
+                    ShiftSubjects.of(drills.app(), drills.user(), drill, attempt)
                             .map(subject -> subject.view(drills.user().journal())));
             app.show(context, "exercises/incident/debrief", "Debrief: " + drill.name(), Section.PRACTICE, view);
         }

@@ -1,18 +1,18 @@
 package onsite.app.exercises.incident;
 
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
+import java.util.StringJoiner;
 import onsite.app.exercises.incident.IncidentAttemptLog.Attempt;
+import onsite.app.platform.answers.Exchanges;
 import onsite.app.platform.answers.Subject;
 import onsite.app.platform.answers.SubjectSource;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.registry.LazyContent;
+import onsite.catalog.interview.Bar;
 import onsite.coach.session.TimedEvent;
+import onsite.debrief.Measured;
+import onsite.debrief.Round;
 import onsite.exercise.text.HumanFormat;
 import onsite.incident.drill.Drill;
 import onsite.incident.drill.DrillCatalog;
@@ -21,9 +21,6 @@ import onsite.incident.shift.OnCallShift;
 import onsite.incident.shift.ShiftEvaluation;
 import onsite.incident.shift.ShiftEvent;
 import onsite.incident.shift.ShiftFacts;
-import onsite.rubrics.Answer;
-import onsite.rubrics.AnswerType;
-import onsite.rubrics.Exchange;
 
 /// Offers the words of a finished drill to a reader: a shift's postmortem and status updates, or the answers to a
 /// conversation's follow-up questions. Their vote appears next to the measured result, and never changes it.
@@ -49,68 +46,50 @@ public final class ShiftSubjects implements SubjectSource {
                 .flatMap(attempt -> catalog.of(app.content()).drills().values().stream()
                         .filter(drill -> DrillType.id(drill).text().equals(attempt.exercise()))
                         .findFirst()
-                        .flatMap(drill -> of(user, drill, attempt)));
+                        .flatMap(drill -> of(app, user, drill, attempt)));
     }
 
     /// Empty until the drill is over, and if the candidate wrote nothing.
-    static Optional<Subject> of(UserContext user, Drill drill, Attempt attempt) {
+    static Optional<Subject> of(AppContext app, UserContext user, Drill drill, Attempt attempt) {
         if (!attempt.has(ShiftEvent.End.class) || !attempt.has(ShiftEvent.Cause.class)) {
             return Optional.empty(); // the reader's notes give away the cause
         }
-        List<Answer> answers = attempt.isConversation()
-                ? followUps(drill, attempt)
-                : written(new ShiftEvaluation(new OnCallShift(drill, attempt.events())));
-        return answers.isEmpty()
-                ? Optional.empty()
-                : Optional.of(new Subject(
-                        KIND + "/" + attempt.id().text(),
-                        drill.name(),
-                        attempt.address() + "#reading",
-                        user.level(),
-                        answers,
-                        !attempt.isConversation()));
-    }
-
-    private static List<Answer> written(ShiftEvaluation evaluation) {
-        return Stream.concat(postmortem(evaluation).stream(), updates(evaluation).stream())
-                .toList();
-    }
-
-    private static Optional<Answer> postmortem(ShiftEvaluation evaluation) {
-        Drill drill = evaluation.shift().drill();
-        var answer = new Answer(
-                AnswerType.POSTMORTEM,
-                "Postmortem",
-                new ShiftFacts(evaluation).whole(),
-                Map.of(
-                        "cause",
-                        drill.cause().says(),
-                        "prevention",
-                        drill.postmortem().prevent().strip() + " "
-                                + drill.postmortem().limit().strip()),
-                ShiftDebrief.parts(evaluation).stream()
-                        .map(part -> new Exchange(part.asks(), part.text()))
-                        .toList());
-        return Optional.of(answer).filter(it -> !it.isBlank());
-    }
-
-    private static Optional<Answer> updates(ShiftEvaluation evaluation) {
-        OnCallShift shift = evaluation.shift();
-        var facts = new ShiftFacts(evaluation);
-        List<ShiftEvent.Tell> updates = shift.all(ShiftEvent.Tell.class).stream()
-                .filter(update -> !update.text().isBlank())
-                .toList();
-        if (updates.isEmpty()) {
+        var exchanges = new Exchanges();
+        String task = attempt.isConversation()
+                ? addFollowUps(drill, attempt, exchanges)
+                : addWritten(new ShiftEvaluation(new OnCallShift(drill, attempt.events())), exchanges);
+        var round = new Round(
+                user.level(), app.interview().bar(Bar.INCIDENT), task, exchanges.timeline(), Measured.NOTHING);
+        if (!round.hasWork()) {
             return Optional.empty();
         }
-        String context = updates.stream()
-                .map(update -> facts.at(update.second()))
-                .collect(Collectors.joining("\n", facts.whole() + "\n\nWhat was true at each update:\n", ""));
-        List<Exchange> conversation = updates.stream()
-                .map(update -> new Exchange(
-                        "It's " + shift.clock(update.second()) + ". What do you tell customers?", text(update)))
-                .toList();
-        return Optional.of(new Answer(AnswerType.STATUS_UPDATE, "Status updates", context, Map.of(), conversation));
+        return Optional.of(new Subject(
+                KIND + "/" + attempt.id().text(),
+                drill.name(),
+                attempt.address() + "#reading",
+                round,
+                !attempt.isConversation()));
+    }
+
+    /// @return the task
+    private static String addWritten(ShiftEvaluation evaluation, Exchanges exchanges) {
+        OnCallShift shift = evaluation.shift();
+        Drill drill = shift.drill();
+        var facts = new ShiftFacts(evaluation);
+        var task = new StringJoiner("\n");
+        task.add("Grade only what they wrote about this incident.").add(facts.whole());
+        task.add("The cause: " + drill.cause().says());
+        task.add("What would help: " + drill.postmortem().prevent().strip() + " "
+                + drill.postmortem().limit().strip());
+        ShiftDebrief.parts(evaluation)
+                .forEach(part -> exchanges.add("For the postmortem: " + part.asks(), part.text()));
+        for (ShiftEvent.Tell update : shift.all(ShiftEvent.Tell.class)) {
+            if (!update.text().isBlank()) {
+                task.add("What was true at an update: " + facts.at(update.second()));
+                exchanges.add("It's " + shift.clock(update.second()) + ". What do you tell customers?", text(update));
+            }
+        }
+        return task.toString();
     }
 
     /// The promise of another update has its own form field, so nobody repeats it in the text.
@@ -121,23 +100,21 @@ public final class ShiftSubjects implements SubjectSource {
                         + HumanFormat.count(update.next().getAsInt(), "minute") + ".";
     }
 
-    private static List<Answer> followUps(Drill drill, Attempt attempt) {
+    /// @return the task
+    private static String addFollowUps(Drill drill, Attempt attempt, Exchanges exchanges) {
         var conversation = new DrillConversation(
                 drill,
                 attempt.events().stream()
                         .map(event -> new TimedEvent<>(event, attempt.at()))
                         .toList());
-        List<DrillConversation.Answer> all = conversation.answers();
-        return IntStream.range(0, all.size())
-                .filter(i -> !all.get(i).yours().isBlank())
-                .mapToObj(i -> new Answer(
-                        AnswerType.ANSWER,
-                        "Follow-up question " + (i + 1),
-                        "The cause of an incident in an online tea shop: "
-                                + drill.cause().says(),
-                        Map.of("sound", String.join(" ", all.get(i).question().touches())),
-                        List.of(new Exchange(
-                                all.get(i).question().asks(), all.get(i).yours()))))
-                .toList();
+        var task = new StringJoiner("\n");
+        task.add("Grade only their answers to the follow-up questions on an incident in an online tea shop.");
+        task.add("The cause: " + drill.cause().says());
+        for (DrillConversation.Answer each : conversation.answers()) {
+            task.add(each.question().asks() + " A strong answer: "
+                    + String.join(" ", each.question().touches()));
+            exchanges.add(each.question().asks(), each.yours());
+        }
+        return task.toString();
     }
 }

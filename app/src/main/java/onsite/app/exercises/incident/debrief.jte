@@ -91,7 +91,7 @@
     @if(view.words().isPresent())
     !{var words = view.words().get();}
     <div class="list-head"><h2>What you wrote: ${words.result().isEmpty() ? "not graded yet" : words.result()}</h2></div>
-    @template.platform.rounds.findings(view = words, invitation = "What you wrote has no feedback yet. Its grade won't change your rating.")
+    @template.platform.rounds.feedback(view = words, invitation = "What you wrote has no feedback yet. Its grade won't change your rating.")
     @endif
     <div class="folds">@template.platform.rounds.fold(
         title = "What an interviewer would ask next",

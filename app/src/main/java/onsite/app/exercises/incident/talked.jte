@@ -2,7 +2,7 @@
 @import onsite.app.platform.web.PageLayout
 @param PageLayout chrome
 @param DrillConversationDebrief view
-@template.platform.rounds.debrief(chrome = chrome, view = view.shared(), advice = view.advice().orElse(null), counts = view.conversation().counts(), next = @`
+@template.platform.rounds.debrief(chrome = chrome, view = view.shared(), parts = view.parts().orElse(null), counts = view.conversation().counts(), next = @`
 @if(view.onward().isPresent())
 @template.platform.rounds.onward(address = view.onward().get())
 @elseif(view.next().isPresent())
@@ -11,7 +11,7 @@
 `, moment = @`
 @if(view.words().isPresent())
 <p class="hint-line">The grade is for your questions, actions and diagnosis. Your answers to the follow-up questions don't affect it.</p>
-@template.platform.rounds.findings(view = view.words().get(), invitation = "Those answers have no feedback yet.")
+@template.platform.rounds.feedback(view = view.words().get(), invitation = "Those answers have no feedback yet.")
 @endif
 `, more = @`
 @template.platform.rounds.fold(title = "What happened", content = @`<p>${view.conversation().drill().cause().says()}</p>`)

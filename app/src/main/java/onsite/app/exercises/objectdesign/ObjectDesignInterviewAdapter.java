@@ -14,13 +14,8 @@ import onsite.exercise.Language;
 import onsite.exercise.Submission;
 import onsite.interviewer.Agenda;
 import onsite.interviewer.Brief;
-import onsite.objectdesign.DesignReviewComment;
 import onsite.objectdesign.ObjectDesign;
 import onsite.rubrics.AnswerType;
-import onsite.rubrics.advice.Excerpt;
-import onsite.rubrics.advice.Habit;
-import onsite.rubrics.advice.Timeline;
-import onsite.rubrics.advice.Weakness;
 
 /// Prepares the interviewer for object designs.
 final class ObjectDesignInterviewAdapter implements InterviewAdapter<ObjectDesign> {
@@ -67,26 +62,6 @@ final class ObjectDesignInterviewAdapter implements InterviewAdapter<ObjectDesig
     public Optional<ReportBlock.Figure> comparison(ObjectDesign design, int stage, Submission work) {
         return Optional.of(
                 new DiagramComparison(ObjectDesignEditorAdapter.stage(design, stage, work.language()), work.files()));
-    }
-
-    /// The design review's first remark, which is its most important.
-    @Override
-    public List<Weakness> weaknesses(Submission work, Judgement judgement) {
-        return DesignReviewComment.of(judgement).stream()
-                .limit(1)
-                .map(comment -> weakness(comment, work))
-                .toList();
-    }
-
-    private static Weakness weakness(DesignReviewComment comment, Submission work) {
-        var quote = new Excerpt(Timeline.Kind.WORK, comment.quoteIn(work.files()), "", "");
-        return new Weakness(
-                Habit.STRUCTURE,
-                Weakness.Weight.MAJOR,
-                "The design review found a flaw in " + comment.file(),
-                "",
-                comment.advice(),
-                new Weakness.Scene(Optional.empty(), List.of(quote), Optional.empty()));
     }
 
     /// A scenario with a caveat may not fail on its own.

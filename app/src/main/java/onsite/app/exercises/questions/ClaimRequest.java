@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import onsite.app.platform.pasted.PastedQuestion;
 import onsite.app.platform.text.Json;
-import onsite.rubrics.Quotes;
+import onsite.debrief.Quotes;
 
 /// Asks a model which claims of a résumé to dig into, and checks its reply.
 record ClaimRequest(String resume) {

@@ -63,7 +63,6 @@ record SelfRatedExercisePages(AppContext app) implements Routes {
                 user.withholdsAnswer(id)
                         ? List.of()
                         : question.map(Question::touches).orElse(List.of()),
-                user.pendingFollowUps(id),
                 question.filter(asked -> StoryAnswers.isAboutExperience(asked) && !asked.isPasted())
                         .map(asked -> QuestionStoriesView.of(asked, user.journal())),
                 user.rating().view(exercise, user::next));

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Optional;
 import onsite.app.platform.practice.SelfRatingView;
 import onsite.app.platform.registry.ExerciseRegistry;
-import onsite.app.platform.rounds.ReadingView;
 import onsite.app.platform.stories.QuestionStoriesView;
 import onsite.app.platform.web.Html;
 import onsite.exercise.ExerciseId;
@@ -16,7 +15,6 @@ import onsite.exercise.ExerciseId;
 /// @param isProject whether it asks about a past project
 /// @param link its external URL; may be empty
 /// @param touches the points that a good answer covers
-/// @param pending a reading whose follow-up questions those points would give away
 /// @param stories empty unless it's answered with a story
 public record SelfRatedExerciseView(
         String id,
@@ -29,7 +27,6 @@ public record SelfRatedExerciseView(
         Optional<Html> code,
         List<String> followUps,
         List<String> touches,
-        Optional<ReadingView> pending,
         Optional<QuestionStoriesView> stories,
         SelfRatingView rate) {
 

@@ -33,7 +33,7 @@
     <div class="folds">
       @template.platform.practice.points(title = "Follow-up questions", lines = view.followUps())
       @template.platform.practice.points(title = "What a good answer covers", lines = view.touches())
-      @if(view.pending().isPresent())@template.platform.rounds.withheld(view = view.pending().get())@endif
+      
     </div>
   </section>
   @endif

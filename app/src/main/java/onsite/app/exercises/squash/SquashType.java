@@ -98,7 +98,7 @@ public final class SquashType implements ExerciseType<BugSquash> {
         return List.of(RoundFormat.builder("squash", names().kind(), RoundType.DEBUGGING, RoundLength.fixed(45))
                 .menu(90, "Bug squash")
                 .draw(new ExerciseDraw.ForRoundType())
-                .rule(RoundRule.BUG_FIX)
+                .rule(RoundRule.VERDICTS_WITH_REVEALING_HINTS)
                 .overMcp()
                 .build());
     }

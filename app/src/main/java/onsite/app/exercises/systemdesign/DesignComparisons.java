@@ -6,9 +6,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.app.exercises.systemdesign.DesignDebrief.Compared;
-import onsite.rubrics.AnswerType;
-import onsite.rubrics.Quotes;
-import onsite.rubrics.Reading;
+import onsite.debrief.Quotes;
 import onsite.systemdesign.DeepDiveQuestion;
 import onsite.systemdesign.DesignInterview;
 import onsite.systemdesign.drawing.DrawingAnnotations;
@@ -16,11 +14,8 @@ import onsite.systemdesign.session.DesignDiscussion;
 import onsite.systemdesign.session.DesignSession;
 
 /// Puts the candidate's answers in a design interview beside strong ones.
-///
-/// @param reading whose quotes show where they covered a topic
-record DesignComparisons(DesignSession over, Optional<Reading> reading) {
+record DesignComparisons(DesignSession over) {
 
-    private static final String NOTHING = "Nothing.";
     private static final String UNKNOWN =
             "Onsite noted nothing for this. If you did cover it, you'll find it in the conversation below.";
 
@@ -29,13 +24,9 @@ record DesignComparisons(DesignSession over, Optional<Reading> reading) {
         List<Compared> all = new ArrayList<>();
 
         var drawn = new DrawingAnnotations(over.drawing());
+        all.add(new Compared("API", said(DesignDiscussion.API, drawn.aboutApi()), interview.api(), UNKNOWN));
         all.add(new Compared(
-                "API", said(DesignDiscussion.API, AnswerType.DESIGN_API, drawn.aboutApi()), interview.api(), UNKNOWN));
-        all.add(new Compared(
-                "Tables and keys",
-                said(DesignDiscussion.DATA, AnswerType.DESIGN_DATA, drawn.aboutData()),
-                interview.data(),
-                UNKNOWN));
+                "Tables and keys", said(DesignDiscussion.DATA, drawn.aboutData()), interview.data(), UNKNOWN));
         for (DeepDiveQuestion dive : interview.deepDives(over.level())) {
             Optional<DeepDiveQuestion> asked = over.askedDives().stream()
                     .filter(each -> each.id().equals(dive.id()))
@@ -45,26 +36,21 @@ record DesignComparisons(DesignSession over, Optional<Reading> reading) {
                             over.scale().fill(it.ask()),
                             over.answer(it),
                             List.of(it.strong()),
-                            asked.isPresent() ? NOTHING : "You didn't get to this question.")));
+                            asked.isPresent() ? UNKNOWN : "You didn't get to this question.")));
         }
-        all.add(new Compared("What did you give up?", over.tradeOffs(), interview.tradeOffs(), NOTHING));
+        all.add(new Compared("What did you give up?", over.tradeOffs(), interview.tradeOffs(), UNKNOWN));
         all.removeIf(each -> each.strong().isEmpty());
         return all;
     }
 
-    /// The topic's field, and the messages that the interviewer or a reader quoted for it. Labels on the drawing only
+    /// The topic's field, and the messages that the interviewer  quoted for it. Labels on the drawing only
     /// stand in if there's nothing else.
-    private String said(String topic, AnswerType type, String drawn) {
+    private String said(String topic, String drawn) {
         List<String> quotes = new ArrayList<>();
         over.observations()
                 .description(topic)
                 .ifPresent(noted -> quotes.add(noted.evidence().quote()));
-        reading.filter(it -> it.vote().isPresent()).stream()
-                .flatMap(it -> it.assessments().stream())
-                .filter(read -> read.answer().type() == type)
-                .forEach(read -> read.met()
-                        .forEach(criterion ->
-                                quotes.add(read.finding(criterion.id()).quote())));
+
         Stream<String> messages = over.discussion().messages().stream()
                 .filter(message -> message.noticed().contains(topic)
                         || quotes.stream()

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import onsite.app.platform.answers.Subject;
 import onsite.app.platform.text.RecordJson;
 import onsite.interviewer.Observation;
 import onsite.systemdesign.RequestType;
@@ -141,24 +140,6 @@ public record DesignHeardView(DesignSession now) {
                         .map(each -> new Setting(
                                 each.sentence(), each.evidence().quote(), OpenQuestion.about(each.subject(), design))))
                 .toList();
-    }
-
-    /// Everything that was taken from the candidate's words, and counts.
-    List<Subject.Heard> all() {
-        List<Subject.Heard> notes = new ArrayList<>();
-        for (Estimate estimate : now.interview().estimates()) {
-            now.observations()
-                    .estimate(estimate.id())
-                    .filter(heard ->
-                            heard.evidence().counts() && !heard.calculation().isEmpty())
-                    .ifPresent(heard -> notes.add(new Subject.Heard(
-                            estimate.label() + ": " + now.sheet().resultOf(heard),
-                            heard.evidence().quote())));
-        }
-        descriptions().forEach(note -> notes.add(new Subject.Heard(note.name() + ": " + note.words(), note.quote())));
-        routes().forEach(route -> notes.add(new Subject.Heard(route.words(), "")));
-        settings().forEach(setting -> notes.add(new Subject.Heard(setting.words(), setting.quote())));
-        return notes;
     }
 
     /// They can still be answered.

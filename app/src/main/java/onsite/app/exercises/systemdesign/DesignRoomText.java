@@ -10,7 +10,7 @@ import onsite.simulation.design.ComponentKind;
 import onsite.systemdesign.DeepDiveQuestion;
 import onsite.systemdesign.Invariant;
 import onsite.systemdesign.estimates.CalculationStep;
-import onsite.systemdesign.grading.DesignAnswers;
+import onsite.systemdesign.session.DesignDiscussion;
 import onsite.systemdesign.session.DesignSession;
 
 /// Describes the room in plain text, for an app that holds the interview. It says no more than `room.jte` shows.
@@ -209,7 +209,7 @@ record DesignRoomText(DesignRoomView room) {
     private String notes() {
         return list(
                 "Notes, by field",
-                Stream.of(note("api", DesignAnswers.API_QUESTION), note("data", DesignAnswers.DATA_QUESTION)));
+                Stream.of(note("api", DesignDiscussion.API_QUESTION), note("data", DesignDiscussion.DATA_QUESTION)));
     }
 
     private String note(String field, String question) {

@@ -1,6 +1,5 @@
 package onsite.app.exercises.systemdesign;
 
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -9,30 +8,21 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import onsite.app.platform.answers.RoomAnswerSource;
-import onsite.app.platform.answers.Subject;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.registry.LazyContent;
-import onsite.app.platform.rounds.ExerciseRecord;
 import onsite.app.platform.rounds.RoundExerciseState;
-import onsite.app.platform.rounds.ScoreWeaknesses;
 import onsite.app.platform.session.Session;
 import onsite.app.platform.session.SessionStore;
 import onsite.app.platform.store.SubmissionId;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Slug;
-import onsite.exercise.interview.Level;
-import onsite.exercise.interview.RoundType;
-import onsite.rubrics.Answer;
 import onsite.rubrics.TurnRequest;
-import onsite.rubrics.advice.Weakness;
 import onsite.systemdesign.DesignInterview;
 import onsite.systemdesign.DesignInterviewCatalog;
 import onsite.systemdesign.conversation.DesignTurns;
-import onsite.systemdesign.grading.DesignAnswers;
-import onsite.systemdesign.grading.DesignScorecard;
-import onsite.systemdesign.grading.DesignWeaknesses;
+import onsite.systemdesign.grading.DesignMeasurement;
 import onsite.systemdesign.session.DesignEvent;
 import onsite.systemdesign.session.DesignSession;
 
@@ -76,48 +66,15 @@ public final class DesignRooms implements RoomAnswerSource {
     }
 
     @Override
-    public List<Answer> answers(UserContext user, RoundExerciseState item) {
+    public Optional<Interview> record(UserContext user, RoundExerciseState item) {
         return find(user, item.room())
-                .map(session -> DesignAnswers.of(
-                        session.state(), Duration.ofMinutes(item.plan().minutes())))
-                .orElse(List.of());
-    }
-
-    @Override
-    public List<Subject.Heard> heard(UserContext user, RoundExerciseState item) {
-        return find(user, item.room())
-                .map(session -> new DesignHeardView(session.state()).all())
-                .orElse(List.of());
-    }
-
-    @Override
-    public Optional<Level> level(UserContext user, RoundExerciseState item) {
-        return find(user, item.room()).map(session -> session.state().level());
-    }
-
-    @Override
-    public Optional<ExerciseRecord> record(UserContext user, RoundExerciseState item) {
-        return find(user, item.room())
-                .filter(session -> session.state().isMeasured())
-                .map(session -> {
-                    DesignSession over = session.state();
-                    boolean retraceable = DesignSessionType.round(user, over.mockRound())
-                            .filter(round -> round.ended() && !round.retraceable())
-                            .isEmpty();
-                    return new ExerciseRecord(
-                            over.timeline(item.index()).all(), weaknesses(session, item, retraceable), retraceable);
-                });
-    }
-
-    /// If a replay doesn't explain the stored score, only that score counts.
-    private static List<Weakness> weaknesses(
-            Session<DesignEvent, DesignSession> session, RoundExerciseState item, boolean retraceable) {
-        DesignSession over = session.state();
-        return retraceable
-                        && DesignScorecard.of(over).points() == session.score().points()
-                ? new DesignWeaknesses(over, item.index())
-                        .all(Duration.ofMinutes(item.plan().minutes()))
-                : ScoreWeaknesses.of(session.score(), RoundType.DESIGN);
+                .map(Session::state)
+                .filter(DesignSession::isMeasured)
+                .map(over -> new Interview(
+                        DesignMeasurement.of(over).task(),
+                        over.level(),
+                        over.timeline(item.index()).all(),
+                        new SimulatorTool(over).tools()));
     }
 
     @Override

@@ -7,8 +7,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import onsite.app.platform.context.AdviceParts;
 import onsite.app.platform.context.AppContext;
+import onsite.app.platform.context.DebriefParts;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.modelclient.BackgroundRequests;
 import onsite.app.platform.practice.LessonProgress;
@@ -20,14 +20,12 @@ import onsite.app.platform.session.SessionRunner;
 import onsite.app.platform.session.SessionStartView;
 import onsite.app.platform.session.SessionStore;
 import onsite.app.platform.session.SessionType;
-import onsite.app.platform.session.SessionType.GuessStep;
 import onsite.app.platform.session.SessionType.StartPage;
 import onsite.app.platform.store.SerialTaskRunner;
 import onsite.app.platform.store.SessionId;
 import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.app.platform.web.RequestGuard;
-import onsite.coach.mock.Scorecard;
 import onsite.coach.session.TimedEvent;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.ExerciseInfo;
@@ -81,9 +79,8 @@ record DesignSessionType(
     }
 
     @Override
-    public Optional<GuessStep<DesignEvent, DesignSession>> guessStep() {
-        return Optional.of(
-                new GuessStep<>("/guess", DesignDebrief::subject, (_, guess) -> new DesignEvent.Guess(guess)));
+    public boolean isInterview() {
+        return true;
     }
 
     @Override
@@ -167,8 +164,7 @@ record DesignSessionType(
     }
 
     private static String summary(DesignSession over) {
-        String points = over.storedPoints();
-        return over.isRepair() ? "A repair" : points.matches("0?") ? "The debrief" : points + " of " + Scorecard.MOST;
+        return over.isRepair() ? "A repair" : "The debrief";
     }
 
     @Override
@@ -209,14 +205,17 @@ record DesignSessionType(
             Context request, UserContext user, Session<DesignEvent, DesignSession> session, Optional<String> onward) {
 
         String title = "Debrief: " + session.state().interview().title();
-        Optional<AdviceParts> advice =
-                app.panels().advice(app, user, session.state().mockRound());
+        Optional<DebriefParts> parts =
+                app.panels().debrief(app, user, session.state().mockRound());
         if (!session.state().isSimulated()) {
-            var view = UnsimulatedDebrief.of(session, user, app.rooms().apply(user.person()), advice);
+            var view = UnsimulatedDebrief.of(session, user, parts);
             app.show(request, "exercises/systemdesign/pasted-debrief", title, Section.MOCK, view);
             return;
         }
-        var view = DesignDebrief.of(session, user, app.rooms().apply(user.person()), onward, app.lessons(user), advice);
+        boolean roundContinues = round(user, session.state().mockRound())
+                .filter(it -> !it.ended())
+                .isPresent();
+        var view = DesignDebrief.of(session, onward, app.lessons(user), parts, roundContinues);
         app.show(request, "exercises/systemdesign/debrief", title, Section.MOCK, view);
     }
 }

@@ -8,8 +8,8 @@ import java.util.Optional;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.modelclient.LanguageModelClient;
 import onsite.app.platform.modelclient.ModelAccess;
-import onsite.app.platform.modelclient.ModelJob;
 import onsite.app.platform.modelclient.ModelTurns;
+import onsite.app.platform.modelclient.ReplyFormat;
 import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.session.Session;
@@ -128,13 +128,13 @@ record DesignTrials(AppContext app, SerialTaskRunner simulations, boolean waits)
         RouteRequest request = session.state().review().request();
         Optional<RouteNotes> notes;
         try {
-            notes = request.check(model.get().reader().model().reply(List.of(request.text())));
+            notes = request.check(model.get().inBackground(ReplyFormat.JSON).reply(List.of(request.text())));
         } catch (LanguageModelClient.Unavailable _) {
             notes = Optional.empty();
         }
-        var source = access.hasPassed(ModelJob.NOTES) ? Evidence.Source.NOTED : Evidence.Source.PROPOSED;
         Session<DesignEvent, DesignSession> latest = withNewTalk(session);
-        return notes.map(it -> latest.append(new DesignEvent.Trace(it, source))).orElse(latest);
+        return notes.map(it -> latest.append(new DesignEvent.Trace(it, Evidence.Source.NOTED)))
+                .orElse(latest);
     }
 
     /// An invalid drawing stays where it is, with its errors. Without any, or without a simulator, the questions go

@@ -36,7 +36,7 @@
     @if(view.offersHint())
     <form method="post" action="${view.address()}/say" data-parts="talk-log needs" data-focus="say">
       <input type="hidden" name="text" value="Yes, give me a hint.">
-      <button title="${now.isSimulated() ? "Hints cost points" : null}">Yes, give me a hint</button>
+      <button title="A hint rules out a strong yes">Yes, give me a hint</button>
     </form>
     @endif
   </div>

@@ -2,7 +2,7 @@
 @import onsite.app.exercises.systemdesign.DesignDebrief
 @param PageLayout chrome
 @param DesignDebrief view
-@template.platform.rounds.debrief(chrome = chrome, view = view.shared(), advice = view.advice().orElse(null), later = view.onward().orElse(null), next = @`
+@template.platform.rounds.debrief(chrome = chrome, view = view.shared(), parts = view.parts().orElse(null), next = @`
   @if(view.onward().isPresent())
   @template.platform.rounds.onward(address = view.onward().get())
   @elseif(view.fix().isPresent())
@@ -18,7 +18,6 @@
   @template.platform.practice.next(next = view.next().get(), size = "small")
   @endif
 `, moment = @`@if(view.picture().isPresent() && view.fix().isPresent())@template.platform.drawing.canvas(canvas = view.picture().get())@endif
-  @if(view.offersFixBeside())<form method="post" action="${view.address()}/fix"><input type="hidden" name="dive" value="${view.fix().get()}"><button>Fix my design</button></form>@endif
   @template.platform.answers.slot(chrome = chrome, subject = view.over().mockRound())
 `, more = @`
   @if(!view.over().transcript().help().isEmpty())
@@ -32,10 +31,8 @@
   @if(view.picture().isPresent() && view.fix().isEmpty())@template.platform.rounds.fold(
       title = "Your design",
       content = @`@template.platform.drawing.canvas(canvas = view.picture().get())`)@endif
-  @if(view.hidesAnswers() && view.roundContinues())
-  <p>Strong answers open after this round and its follow-up questions.</p>
-  @elseif(view.hidesAnswers())
-  <p>Strong answers open after the follow-up questions.</p>
+  @if(view.hidesAnswers())
+  <p>Strong answers open after this round.</p>
   @else
   @template.platform.rounds.fold(title = "Your answers next to strong ones", id = "words", content = @`
     @for(var each : view.words())<h3>${each.question()}</h3>@template.platform.rounds.compared(yours = each.yours(), strong = each.strong(), blank = each.blank())@endfor`)
@@ -52,6 +49,8 @@
     @template.platform.drawing.canvas(canvas = view.referencePicture())
     <pre class="value" tabindex="0" role="group" aria-label="Reference design"><code>${view.reference().text()}</code></pre>`)
   @endif
+  @if(view.parts().isEmpty())
   @template.platform.rounds.fold(title = "The conversation", id = "conversation", content = @`
     <div class="lines">@for(var line : view.over().lines())<p class="${line.byCandidate() ? "me" : null}"><b>${line.label()}</b> ${line.words()}</p>@endfor</div>`)
+  @endif
 `)

@@ -63,7 +63,7 @@
   @endif
   <span class="hint-line">
     @if(dive.failed())Change your design on the board first.
-    @elseif(now.needsReader())Questions that you skip with time left count as unanswered.@endif
+    @endif
   </span>
   <span class="space"></span>
   @template.exercises.systemdesign.onward(

@@ -4,9 +4,9 @@
 /// [DesignInterviewActions] stores the candidate's actions, and [DesignTurn] gets the interviewer's reply to a
 /// message. [DesignDrafts] adds what they've drawn and written since their last action. All
 /// page state is derived from those by [onsite.systemdesign.session.DesignSession]. Each interview counts as a mock
-/// round:
-/// [onsite.app.platform.rounds.MockRoundLinker] gets its points, and [DesignRooms] gives its words to a reader, who
-/// decides the vote with them. [DesignRoomText] describes the room for an app that holds the interview.
+/// round: [onsite.app.platform.rounds.MockRoundLinker] gets its measurements, and [DesignRooms] gives its lines to a
+/// reader, who grades it. [SimulatorTool] lets the coach simulate it. [DesignRoomText] describes the room for an app
+/// that holds the interview.
 ///
 /// [PastedDesignPages] takes the questions that candidates bring, and [FactProposals] gets their facts from a model.
 /// They run in the same room, without the simulator, and end in an [UnsimulatedDebrief].

@@ -1,14 +1,14 @@
 @param onsite.app.platform.web.PageLayout chrome
 @param onsite.app.exercises.systemdesign.UnsimulatedDebrief view
-!{var next = view.advice().flatMap(it -> it.next());}
-@template.platform.rounds.debrief(chrome = chrome, view = view.shared(), advice = view.advice().orElse(null), next = @`
+!{var next = view.parts().flatMap(it -> it.next());}
+@template.platform.rounds.debrief(chrome = chrome, view = view.shared(), parts = view.parts().orElse(null), next = @`
   @if(next.isPresent())@template.platform.practice.next(next = next.get(), size = "small")@endif
 `, moment = @`
   <div class="sections unsimulated">
-    <p id="unsimulated">This design wasn't simulated, so it has no points. To put a design under load, use <a href="/simulator">the simulator</a>.</p>
+    <p id="unsimulated">This design wasn't simulated. To put a design under load, use <a href="/simulator">the simulator</a>.</p>
     @if(!view.untold().isEmpty())
     <section id="untold">
-      <h2>What you didn't find out</h2>
+      <h2>What the interviewer didn't tell you</h2>
       <p>Would your design change if you had known this?</p>
       <ul>
         @for(String fact : view.untold())<li>${fact}</li>@endfor
@@ -22,9 +22,11 @@
   @if(view.picture().isPresent())
     @template.platform.rounds.fold(title = "Your design", id = "design", content = @`@template.platform.drawing.canvas(canvas = view.picture().get())`)
   @endif
+  @if(view.parts().isEmpty())
   @template.platform.rounds.fold(title = "The conversation", id = "conversation", content = @`
     <div class="lines">
       @for(var line : view.over().lines())<p class="${line.byCandidate() ? "me" : null}"><b>${line.label()}</b> ${line.words()}</p>@endfor
     </div>
   `)
+  @endif
 `)

@@ -1,6 +1,6 @@
 @param String address
 @param onsite.systemdesign.WalkthroughQuiz quiz
-<p class="hint-line">These are practice. They don't change your points or your grade.</p>
+<p class="hint-line">These are practice. They don't change your grade.</p>
 @for(var answer : quiz.answers())
 <h3>${answer.question().ask()}</h3>
 @if(answer.isRight())<p><b>Right.</b> ${answer.text()}.</p>

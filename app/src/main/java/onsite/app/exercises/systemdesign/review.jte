@@ -19,7 +19,7 @@
     </div>
   </div>
   <div class="actions">
-    <span class="hint-line">${questions.isEmpty() ? "Corrections are free." : "Corrections are free. What you leave open earns no points."}</span>
+    <span class="hint-line">${questions.isEmpty() ? "Corrections are free." : "Corrections are free. The simulator assumes what you leave open."}</span>
     <span class="space"></span>
     @template.exercises.systemdesign.onward(
         action = address + "/confirm",

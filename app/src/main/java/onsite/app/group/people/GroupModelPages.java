@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import onsite.app.platform.context.AppContext;
+import onsite.app.platform.modelclient.CheckRoutes;
+import onsite.app.platform.modelclient.CheckView;
 import onsite.app.platform.modelclient.ConnectionTest;
-import onsite.app.platform.modelclient.ExamRoutes;
-import onsite.app.platform.modelclient.ExamView;
 import onsite.app.platform.modelclient.LanguageModelClient;
 import onsite.app.platform.modelclient.LanguageModels;
 import onsite.app.platform.modelclient.LlmEndpoint;
@@ -36,7 +36,7 @@ public record GroupModelPages(AppContext app) implements Routes {
             Optional<LlmEndpoint> server,
             Path file,
             ConnectionTest test,
-            Optional<ExamView> exam,
+            Optional<CheckView> check,
             String latestFailure,
             Form limit,
             List<Row> rows) {}
@@ -52,7 +52,7 @@ public record GroupModelPages(AppContext app) implements Routes {
                 context -> show(context, app.languageModels().test(), limit()),
                 RouteAccess.ADMINISTRATOR);
         routes.post(PATH + "/limit", this::setLimit, RouteAccess.ADMINISTRATOR);
-        new ExamRoutes(app.languageModels(), PATH + "/exam", PATH, RouteAccess.ADMINISTRATOR).addTo(routes);
+        new CheckRoutes(app.languageModels(), PATH + "/check", PATH, RouteAccess.ADMINISTRATOR).addTo(routes);
     }
 
     private Form limit() {
@@ -78,7 +78,7 @@ public record GroupModelPages(AppContext app) implements Routes {
                 server,
                 models.settings().file(),
                 test,
-                server.map(models.examRunner()::view),
+                server.map(models::check),
                 models.latestFailure(),
                 limit,
                 rows(models));

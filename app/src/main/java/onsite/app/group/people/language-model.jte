@@ -23,7 +23,7 @@
       <span class="hint-line while-busy">Waiting for a reply.</span>
       <span class="while-idle" id="tested">${view.test().sentence()}</span>
     </form>
-    @template.platform.modelclient.exam(exam = view.exam().get(), address = "/language-model/exam")
+    @template.platform.modelclient.check(check = view.check().get(), address = "/language-model/check")
   </section>
   <section aria-labelledby="usage" class="stack">
     <div class="list-head"><h2 id="usage">Usage</h2></div>

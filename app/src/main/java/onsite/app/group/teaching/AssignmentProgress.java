@@ -157,9 +157,9 @@ final class AssignmentProgress {
     /// Empty if the person hasn't started the loop; the furthest if they started it twice.
     Optional<LoopProgress> loop(PersonId person, Assignment.Loop assigned) {
         Map<SessionId, List<MockEventLog.Event>> events = sessions.getOrDefault(person, Map.of());
-        // Only the last event counts, because people can undo the end of a round.
+
         Predicate<SessionId> ended = round -> Optional.ofNullable(events.get(round))
-                .filter(all -> all.getLast().body() instanceof MockEvent.Ended)
+                .filter(all -> all.stream().anyMatch(event -> event.body() instanceof MockEvent.Ended))
                 .isPresent();
         return events.values().stream()
                 .flatMap(session -> InterviewLoopState.of(session).stream())

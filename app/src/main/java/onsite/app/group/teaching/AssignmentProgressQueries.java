@@ -214,11 +214,10 @@ public final class AssignmentProgressQueries {
         return targets;
     }
 
-    /// Mock loop progress events by person and session: a loop was generated, or a round began, ended or was
-    /// resumed.
+    /// Mock loop progress events by person and session: a loop was generated, or a round began or ended.
     public Map<PersonId, Map<SessionId, List<MockEventLog.Event>>> loopEvents(Instant since) {
         Set<Class<? extends MockEvent>> wanted =
-                Set.of(InterviewLoopPlan.class, MockEvent.Begun.class, MockEvent.Ended.class, MockEvent.Resumed.class);
+                Set.of(InterviewLoopPlan.class, MockEvent.Begun.class, MockEvent.Ended.class);
         String mayBeWanted = wanted.stream()
                 .map(kind -> "body like '%" + RecordJson.write(kind.getSimpleName()) + "%'")
                 .collect(Collectors.joining(" or ", "(", ")"));

@@ -6,42 +6,21 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import onsite.app.interview.mock.MockUserContext;
+import onsite.app.platform.context.DebriefParts;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.rounds.DebriefView;
-import onsite.app.platform.rounds.FirstSight;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.store.SubmissionId;
-import onsite.app.platform.submissions.SubmissionResultView;
 import onsite.coach.mock.AssessmentScore;
-import onsite.coach.mock.RoundResult;
-import onsite.coach.session.ScoreRow;
 import onsite.exercise.Judgement;
 import onsite.exercise.Verdict;
-import onsite.exercise.text.HumanFormat;
 
-/// The view model of an online assessment's debrief: the score of each problem, and the total.
-public record AssessmentDebrief(MockUserContext mock, RoundState round, RoundResult result) {
+/// The view model of an online assessment's debrief: its result, and what failed.
+public record AssessmentDebrief(MockUserContext mock, RoundState round, DebriefParts parts) {
 
-    public static AssessmentDebrief of(MockUserContext mock, RoundState round) {
-        return new AssessmentDebrief(mock, round, mock.sessions().result(round));
-    }
-
-    /// Such as `75%: No`.
-    public String words() {
-        return percent() + "%" + result.vote().map(vote -> ": " + vote.label()).orElse(", no grade");
-    }
-
-    private int percent() {
-        return AssessmentScore.percent(result.scores().values());
-    }
-
-    public String headline() {
-        return "You scored %s%% and solved %s of %s."
-                .formatted(
-                        percent(),
-                        result.passed(),
-                        HumanFormat.count(round.items().size(), "problem"));
+    public static AssessmentDebrief of(MockUserContext mock, RoundState round, RoundDebriefs debriefs) {
+        return new AssessmentDebrief(mock, round, debriefs.open(mock, round));
     }
 
     /// Whether a verdict is still due.
@@ -53,28 +32,8 @@ public record AssessmentDebrief(MockUserContext mock, RoundState round, RoundRes
     }
 
     public DebriefView debrief() {
-        FirstSight.Standing standing = mock.sessions().firstSight().of(round);
-        String why = String.join(" ", result.why(), AssessmentScore.RULE, standing.note())
-                .strip();
-        return new DebriefView(
-                round.plan().name(),
-                List.of(isJudging() ? "Onsite is still judging your code." : headline()),
-                Optional.empty(),
-                isJudging() ? "So far: " + percent() + "%" : words(),
-                isJudging() ? "" : why,
-                "",
-                round.items().stream().flatMap(item -> row(item).stream()).toList(),
-                round.items().stream().flatMap(this::links).toList());
-    }
-
-    private Optional<ScoreRow> row(RoundExerciseState item) {
-        return Optional.ofNullable(result.scores().get(item.index()))
-                .map(score -> new ScoreRow(
-                        "Problem " + (item.index() + 1),
-                        0,
-                        0,
-                        score.points() + "%",
-                        mock.name(item) + ": " + String.join(" ", score.headline())));
+        return DebriefView.of(
+                round.plan().name(), round.items().stream().flatMap(this::links).toList());
     }
 
     private Stream<DebriefView.Link> links(RoundExerciseState item) {
@@ -113,9 +72,8 @@ public record AssessmentDebrief(MockUserContext mock, RoundState round, RoundRes
 
     /// The submission that counts for an unsolved problem.
     ///
-    /// @param evidence the failing test; empty if it's too long to show here, or if no test ran
-    public record Failure(
-            String problem, String verdict, String address, Optional<SubmissionResultView.Evidence> evidence) {}
+    /// @param test empty if no test ran
+    public record Failure(String problem, String verdict, String address, Optional<FailedTest> test) {}
 
     public List<Failure> failures() {
         return round.items().stream().flatMap(item -> failure(item).stream()).toList();
@@ -133,8 +91,6 @@ public record AssessmentDebrief(MockUserContext mock, RoundState round, RoundRes
                         mock.name(item),
                         run.judgement().orElseThrow().label(),
                         "/submissions/" + run.id().text(),
-                        mock.app().results().view(run, mock.problem(item)).evidence().stream()
-                                .filter(SubmissionResultView.Evidence::whole)
-                                .findFirst()));
+                        FailedTest.of(mock, item, run)));
     }
 }

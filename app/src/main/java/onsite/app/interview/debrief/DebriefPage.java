@@ -2,34 +2,32 @@ package onsite.app.interview.debrief;
 
 import java.util.List;
 import java.util.Optional;
-import onsite.app.interview.advice.AdviceService;
-import onsite.app.interview.advice.AdviceView;
 import onsite.app.interview.mock.CandidateWork;
 import onsite.app.interview.mock.MockUserContext;
-import onsite.app.platform.context.AdviceParts;
+import onsite.app.platform.context.DebriefParts;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.web.Html;
 
-/// The view model of `debrief.jte`: a round's result, its advice, and a section for each exercise.
+/// The view model of `debrief.jte`: a round's debrief, and a section for each exercise.
 ///
-/// @param comparisons the candidate's work beside the solution; empty until the advice is open
+/// @param comparisons the candidate's work beside the solution
 public record DebriefPage(
-        RoundDebrief debrief, AdviceParts advice, List<RoundDebriefSection> sections, List<Html> comparisons) {
+        RoundDebrief debrief, DebriefParts parts, List<RoundDebriefSection> sections, List<Html> comparisons) {
 
-    public static DebriefPage of(MockUserContext mock, RoundState round, AdviceService service) {
-        AdviceView advice = service.show(mock, round);
-        var debrief = RoundDebrief.of(mock, round);
-        List<RoundDebriefSection> sections = round.items().stream()
-                .filter(item -> item.room().isEmpty())
-                .map(item -> RoundDebriefSection.of(advice.advice(), item, debrief.result()))
-                .toList();
-        AdviceParts parts = advice.parts();
-        List<Html> comparisons = round.items().stream()
-                .filter(item -> parts.open() && item.room().isEmpty())
-                .flatMap(item -> comparison(mock, round, item).stream())
-                .toList();
-        return new DebriefPage(debrief, parts, sections, comparisons);
+    public static DebriefPage of(MockUserContext mock, RoundState round, RoundDebriefs debriefs) {
+        DebriefParts parts = debriefs.open(mock, round);
+        List<RoundExerciseState> items =
+                round.items().stream().filter(item -> item.room().isEmpty()).toList();
+        return new DebriefPage(
+                RoundDebrief.of(mock, round),
+                parts,
+                items.stream()
+                        .map(item -> RoundDebriefSection.of(mock, round, item))
+                        .toList(),
+                items.stream()
+                        .flatMap(item -> comparison(mock, round, item).stream())
+                        .toList());
     }
 
     private static Optional<Html> comparison(MockUserContext mock, RoundState round, RoundExerciseState item) {

@@ -1,99 +1,174 @@
 package onsite.app.interview.debrief;
 
+import io.javalin.http.Context;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import onsite.app.interview.conversation.InterviewConversation;
+import onsite.app.interview.feedback.FriendGrade;
 import onsite.app.interview.mock.MockUserContext;
-import onsite.app.platform.modelclient.TokenUsage;
+import onsite.app.platform.answers.Subject;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.rounds.DebriefView;
 import onsite.app.platform.rounds.DebriefView.Link;
-import onsite.app.platform.rounds.ReadingView;
+import onsite.app.platform.rounds.RoundEntries;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.rounds.TimedStagesAttempt;
-import onsite.app.platform.rounds.VoteGuessView;
-import onsite.app.platform.submissions.SubmissionResultView;
+import onsite.catalog.interview.Bar;
 import onsite.coach.mock.RoundResult;
-import onsite.coach.mock.RoundVote;
-import onsite.coach.mock.Scorecard;
-import onsite.coach.mock.WordsVote;
 import onsite.coach.session.ScoreRow;
+import onsite.debrief.Debrief;
+import onsite.debrief.Fact;
+import onsite.debrief.Round;
+import onsite.debrief.Timeline;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Judgement;
 import onsite.exercise.Verdict;
-import onsite.exercise.interview.Grade;
-import onsite.exercise.interview.Rubric;
 import onsite.exercise.text.HumanFormat;
 
-/// The view model of a round's result, for its debrief and for the pages that summarize it.
+/// A round's result in words, for its debrief and for the pages that summarize it.
 public record RoundDebrief(MockUserContext mock, RoundState round, RoundResult result) {
-    private static final int LINK_CHARACTERS_MAX = 60;
 
-    /// The page on which the candidate first guesses the result.
-    ///
-    /// @param undoMillis how long the candidate can still undo the end of the round
-    /// @param feedback where to have the explanation checked, if the debrief wouldn't wait for that
-    public record Guess(VoteGuessView guess, String address, long undoMillis, Optional<String> feedback) {}
+    private static final int LINK_CHARACTERS_MAX = 60;
 
     public static RoundDebrief of(MockUserContext mock, RoundState round) {
         return new RoundDebrief(mock, round, mock.sessions().result(round));
     }
 
-    public Guess guess() {
-        boolean isBeforeOnsite = round.plan()
-                .loop()
-                .flatMap(mock.sessions()::loop)
-                .filter(loop -> !loop.loop().hasOnsite())
-                .isPresent();
-        String action = round.address() + "/predict";
-        return new Guess(
-                isBeforeOnsite
-                        ? VoteGuessView.ofGrades(subject(), "Would you go on to the next stage?", action)
-                        : VoteGuessView.hiring(subject(), action),
-                round.address(),
-                mock.sessions().undoEndWithin(round).toMillis(),
-                Optional.of(reading().address())
-                        .filter(_ -> result.wordsVote().state() == WordsVote.State.CODE_ALONE)
-                        .filter(_ ->
-                                mock.app().model(mock.user()).automaticSince().isEmpty()));
+    public DebriefView view() {
+        return DebriefView.of(subject(), links());
     }
 
-    public DebriefView debrief() {
+    /// The debrief's title, such as `Two Sum, mock round`.
+    String subject() {
+        if (round.plan().loop().isPresent()) {
+            return round.plan().title();
+        }
         if (round.plan().isAssessment()) {
-            return new AssessmentDebrief(mock, round, result).debrief();
+            return round.plan().name();
         }
+        return (round.gradedItems().size() == 1
+                        ? mock.name(round.items().getFirst())
+                        : round.plan().name()) + ", mock round";
+    }
+
+    /// What a yes is, for each kind of question that it has.
+    public String bar() {
+        List<Bar> bars = round.gradedItems().stream()
+                .map(item -> item.exercise().is(ExerciseRegistry.DRILL)
+                        ? Bar.INCIDENT
+                        : Bar.of(item.plan().type(), item.exercise().is(ExerciseId.QUESTION)))
+                .distinct()
+                .toList();
+        String text = bars.stream().map(mock.app().interview()::bar).collect(Collectors.joining("\n\n"));
+        return bars.size() > 1
+                ? text + "\n\nThe round has several kinds of questions, and a yes needs a yes on each kind."
+                : text;
+    }
+
+    /// Stores the grade and the note of a friend who held the round, and rates its questions for review.
+    public void takeFriendsGrade(Context form) {
+        if (!round.ended() || round.plan().isAssessment()) {
+            throw Refusals.conflict(
+                    "Not now",
+                    round.ended() ? "An online assessment has no interviewer." : "Grade the round once it's over.");
+        }
+        if (!result.settled()) {
+            throw Refusals.conflict("Not yet", "The judge is still working on their code. Try again in a moment.");
+        }
+        var heard = new Round(mock.level(round), bar(), "", new Timeline(List.of()), result.measured());
+        new FriendGrade(mock.app(), mock.user())
+                .take(form, new Subject(round.subject(), subject(), round.address(), heard, false));
+        mock.sessions().changed(round);
+    }
+
+    /// The page's first line: the reader's grade, or else what was measured.
+    public List<String> headline() {
         if (round.isRetry()) {
-            return measured().asRetry();
+            return List.of(result.debrief()
+                    .flatMap(Debrief::better)
+                    .map(better -> better ? "Better." : "Not better yet.")
+                    .orElse("You tried it again."));
         }
-        return withWords()
-                .withNote(mock.sessions().firstSight().of(round).note())
-                .withUsage(TokenUsage.of(mock.user().journal(), round.subject()));
+        if (result.read().isPresent()) {
+            return List.of(result.words() + ".");
+        }
+        List<String> measured = result.measured().headline();
+        return measured.isEmpty() ? List.of(result.words() + ".") : measured;
     }
 
-    private DebriefView withWords() {
-        return measured().withWords(result, reading(), round.plan().needsReader());
+    /// What the round counts as, if the headline doesn't say that; may be empty.
+    public String standing() {
+        if (round.isRetry()) {
+            return "Your first result stays as it was.";
+        }
+        if (result.read().isPresent()) {
+            return "";
+        }
+        if (result.vote().isPresent()) {
+            String grade = result.vote().get().label().toLowerCase(Locale.ROOT);
+            return result.judged()
+                    ? "That's a " + grade + "."
+                    : "Until somebody reads the round, it counts as a " + grade + ", for the code alone.";
+        }
+        if (!result.counts()) {
+            return "This round gets no grade.";
+        }
+        if (result.measured().rulesOutYes()) {
+            return "Even perfect answers couldn't make this a yes.";
+        }
+        return result.measured().headline().isEmpty() ? "" : "It has no grade until somebody reads it.";
     }
 
-    public ReadingView reading() {
-        return new ReadingView(round.subject(), mock.sessions().scores().reading(round));
+    /// What it means for readiness; may be empty.
+    public String note() {
+        return round.isRetry() ? "" : mock.sessions().firstSight().of(round).note();
     }
 
-    private DebriefView measured() {
-        return new DebriefView(
-                subject(),
-                measuredHeadline(),
-                Optional.empty(),
-                result.words(),
-                result.explanation(),
-                (DebriefView.guess(round.guess()) + own()).strip(),
-                rows(),
-                links());
+    /// With the measured headline, unless the page begins with that.
+    public List<Fact> facts() {
+        List<Fact> facts = new ArrayList<>();
+        List<String> measured = result.measured().headline();
+        if (!measured.isEmpty() && !measured.equals(headline())) {
+            facts.add(new Fact("Result", "", String.join("\n", measured)));
+        }
+        facts.addAll(result.measured().facts());
+        facts.addAll(rowsScoredLater());
+        for (RoundExerciseState item : round.items()) {
+            if (round.isExtra(item)) {
+                String outcome = mock.sessions().accepted(item).isPresent() ? "Solved" : "Not finished";
+                facts.add(new Fact("Extra problem", outcome, mock.name(item) + ". It doesn't change the grade."));
+            }
+        }
+        return facts;
+    }
+
+    /// Before format 227, an interview on its own page gave its round only a total.
+    private List<Fact> rowsScoredLater() {
+        String room = round.items().size() == 1 ? round.items().getFirst().room() : "";
+        List<Fact> rows = mock
+                .user()
+                .journal()
+                .results(RoundEntries.SESSION_SCORE)
+                .all(room.substring(room.lastIndexOf('/') + 1))
+                .stream()
+                .limit(1)
+                .flatMap(score -> score.rows().stream())
+                .map(ScoreRow::fact)
+                .toList();
+        List<String> known = result.measured().facts().stream().map(Fact::name).toList();
+        return rows.stream().map(Fact::name).anyMatch(known::contains) ? List.of() : rows;
+    }
+
+    /// Such as `Graded by a friend.`; empty unless a reader's grade counts.
+    public String grader() {
+        return result.grader()
+                .map(reader -> "Graded by " + reader.words() + ".")
+                .orElse("");
     }
 
     /// The URL of its loop; empty for a single round.
@@ -101,21 +176,20 @@ public record RoundDebrief(MockUserContext mock, RoundState round, RoundResult r
         return round.plan().loop().map(id -> "/mocks/" + id);
     }
 
-    /// The input of the last wrong answer to a coding problem, if it's short enough to show.
-    public Optional<SubmissionResultView.Evidence> failing() {
+    /// The input of the last wrong answer to a coding problem.
+    public Optional<FailedTest> failing() {
         return round.gradedItems().stream()
                 .flatMap(item -> failing(item).stream())
                 .findFirst();
     }
 
-    private Optional<SubmissionResultView.Evidence> failing(RoundExerciseState item) {
+    private Optional<FailedTest> failing(RoundExerciseState item) {
         return item.submissions().reversed().stream()
                 .flatMap(sent -> mock.user().journal().history().find(sent.id()).stream())
                 .filter(run -> run.judgement()
                         .filter(each -> each.verdict() == Verdict.WRONG_ANSWER)
                         .isPresent())
-                .flatMap(run -> mock.app().results().view(run, mock.problem(item)).evidence().stream())
-                .filter(SubmissionResultView.Evidence::whole)
+                .flatMap(run -> FailedTest.of(mock, item, run).stream())
                 .findFirst();
     }
 
@@ -131,149 +205,6 @@ public record RoundDebrief(MockUserContext mock, RoundState round, RoundResult r
         return round.items().stream()
                 .flatMap(item -> mock.sessions().scores().stages(round, item).stream())
                 .toList();
-    }
-
-    public Optional<Rubric> rubric() {
-        return mock.mocks().rubric(round);
-    }
-
-    /// The debrief's title, such as `Two Sum, mock round`.
-    String subject() {
-        if (round.plan().loop().isPresent()) {
-            return round.plan().title();
-        }
-        return (round.gradedItems().size() == 1
-                        ? mock.name(round.items().getFirst())
-                        : round.plan().name()) + ", mock round";
-    }
-
-    public List<String> headline() {
-        return round.plan().isAssessment() ? debrief().headline() : withWords().headline();
-    }
-
-    private List<String> measuredHeadline() {
-        if (!round.plan().reader()
-                && round.plan().isMostlyTalk()
-                && !result.scores().isEmpty()) {
-            return result.vote()
-                    .map(RoundDebrief::voted)
-                    .orElse(List.of("Onsite can't grade spoken or written answers.", "It only graded your code."));
-        }
-        if (result.scores().size() > 1 && result.points().isPresent()) {
-            if (result.scores().values().stream().allMatch(score -> score.vote().isEmpty())) {
-                return List.of("There isn't enough to grade.");
-            }
-            long passed = result.passed();
-            int all = result.scores().size();
-            boolean hasExtra = round.items().stream().anyMatch(round::isExtra);
-            return List.of(
-                    passed == all && !hasExtra
-                            ? (all == 2 ? "Both problems" : "Every problem") + " got a yes."
-                            : passed == 0
-                                    ? "None of the problems got a yes."
-                                    : passed + " of " + all + " problems got a yes.");
-        }
-        return worst().map(item -> score(item).headline())
-                .or(() -> result.vote().map(RoundDebrief::voted))
-                .orElse(
-                        result.counts()
-                                ? List.of("Onsite can't grade spoken or written answers.", "See how yours compare.")
-                                : List.of(
-                                        result.why().isEmpty()
-                                                ? "There's nothing to grade."
-                                                : round.isEarly(mock.app().now())
-                                                        ? "It ended too early."
-                                                        : "This round gets no grade."));
-    }
-
-    private static List<String> voted(Grade vote) {
-        return List.of("Your interviewer voted " + lower(vote) + ".");
-    }
-
-    /// Tells the interviewer how their grades affect the result; empty until they've graded.
-    public String effect() {
-        if (round.interviewer().isEmpty()) {
-            return "";
-        }
-        return isMeasured()
-                ? "The candidate sees your grades, but what Onsite measured decides this round."
-                : result.vote()
-                        .map(vote -> "Your grade counts: " + lower(vote) + ".")
-                        .orElse(result.why());
-    }
-
-    private boolean isMeasured() {
-        return !result.scores().isEmpty()
-                && !round.plan().isMostlyTalk()
-                && !round.plan().needsReader();
-    }
-
-    /// The score table: the measured results, and the interviewer's grades.
-    public List<ScoreRow> rows() {
-        List<ScoreRow> rows = new ArrayList<>();
-        for (RoundExerciseState item : round.items()) {
-            Scorecard score = result.scores().get(item.index());
-            if (round.isExtra(item)) {
-                rows.add(extra(item));
-            } else if (score != null && round.gradedItems().size() == 1) {
-                // An interview on its own page reports one total.
-                boolean isTotal = item.result().isPresent();
-                rows.addAll(
-                        isTotal
-                                ? List.of(new ScoreRow(item.plan().type().label(), score.points(), score.most(), ""))
-                                : rows(score));
-            } else {
-                String kind = round.items().size() == 1 ? "Your answer" : "Question " + (item.index() + 1);
-                rows.add(score == null ? unmeasured(item, kind) : summary(item, score, kind));
-            }
-        }
-        if (!isMeasured()) {
-            rows.addAll(mock.sessions().results().gradeRows(round));
-        } else if (!round.interviewer().isEmpty()) {
-            String vote = RoundVote.of(round.interviewer().values()).label();
-            rows.add(new ScoreRow("Interviewer", 0, 0, vote, "Their grade doesn't change the points."));
-        }
-        return rows;
-    }
-
-    public static List<ScoreRow> rows(Scorecard score) {
-        return score.marks().stream()
-                .map(m -> new ScoreRow(m.name(), m.points(), m.most(), m.measured()))
-                .toList();
-    }
-
-    private ScoreRow summary(RoundExerciseState item, Scorecard score, String name) {
-        String value = score.most() == 0 ? "" : score.points() + " of 20";
-        return new ScoreRow(name, 0, 0, value, mock.name(item) + ": " + String.join(" ", score.headline()));
-    }
-
-    private ScoreRow extra(RoundExerciseState item) {
-        String outcome = mock.sessions().accepted(item).isPresent() ? "Solved" : "Not finished";
-        return new ScoreRow("Extra problem", 0, 0, outcome, mock.name(item) + ". It doesn't change the grade.");
-    }
-
-    private ScoreRow unmeasured(RoundExerciseState item, String name) {
-        int words = item.wordsWritten();
-        String notes = item.answers().isEmpty()
-                ? (words == 0 ? "You took no notes." : "Your notes have " + HumanFormat.count(words, "word") + ".")
-                : (words == 0 ? "You answered out loud." : "You wrote " + HumanFormat.count(words, "word") + ".");
-        if (round.plan().reader() && !item.exercise().is(ExerciseId.QUESTION)) {
-            notes = "You didn't submit anything.";
-        }
-        boolean reached = item.index() == round.item() || !item.millisByStage().isEmpty();
-        return reached
-                ? new ScoreRow(name, 0, 0, HumanFormat.clock(item.used()), notes)
-                : new ScoreRow(name, 0, 0, "", "You didn't get to it.");
-    }
-
-    private Optional<RoundExerciseState> worst() {
-        return round.items().stream()
-                .filter(item -> result.scores().containsKey(item.index()))
-                .min(Comparator.comparingInt(item -> score(item).points()));
-    }
-
-    private Scorecard score(RoundExerciseState item) {
-        return Objects.requireNonNull(result.scores().get(item.index()));
     }
 
     private List<Link> links() {
@@ -300,14 +231,5 @@ public record RoundDebrief(MockUserContext mock, RoundState round, RoundResult r
             }
         }
         return links;
-    }
-
-    private String own() {
-        Map<String, Grade> own = round.self();
-        return own.isEmpty() ? "" : " Your own grade: " + lower(RoundVote.of(own.values())) + ".";
-    }
-
-    private static String lower(Grade grade) {
-        return grade.label().toLowerCase(Locale.ROOT);
     }
 }

@@ -5,90 +5,61 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.StringJoiner;
-import java.util.stream.Collectors;
-import onsite.app.interview.advice.FollowUpPair;
-import onsite.app.interview.advice.RoundAdvice;
-import onsite.app.interview.conversation.ConversationLine;
 import onsite.app.interview.conversation.InterviewConversation;
 import onsite.app.interview.mock.MockUserContext;
+import onsite.app.platform.answers.StoryAnswers;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.stories.StoryExampleView;
-import onsite.coach.mock.RoundResult;
-import onsite.coach.mock.Scorecard;
 import onsite.coach.mock.TargetComplexity;
-import onsite.coach.session.ScoreRow;
 import onsite.exercise.Bound;
 import onsite.exercise.Complexity;
+import onsite.exercise.ExerciseId;
 import onsite.exercise.InterviewerNotes;
 import onsite.exercise.Problem;
 import onsite.exercise.interview.RoundOutline;
 import onsite.exercise.text.HumanFormat;
 import onsite.interviewer.Brief;
-import onsite.rubrics.advice.Coaching;
 
-/// The debrief's section for one exercise: the candidate's answer beside a strong one, the follow-up questions, and
-/// the conversation.
+/// The debrief's section for one exercise: the candidate's answer beside a strong one, and the follow-up questions.
 ///
-/// @param rows its own table, if the round has several exercises
-/// @param yours the candidate's approach, or answers and notes
+/// @param item its index
+/// @param yours the candidate's answers and notes; empty for code
 /// @param strong the points of a strong answer
 /// @param stories which of the candidate's stories fit; empty if the question doesn't ask for one
 /// @param followUps those that were asked, and then the other prepared ones
 /// @param stages how long each one took; may be empty
-/// @param open whether to expand the comparison, because a round without a reader has nothing else to show
 /// @param example a strong story for a similar question
-/// @param rewrite the candidate's story, as a model reordered it
+/// @param canSave whether the answer is a story
 public record RoundDebriefSection(
         String name,
-        List<ScoreRow> rows,
+        int item,
         String yours,
         List<String> strong,
         String stories,
         List<FollowUpPair> followUps,
-        List<ConversationLine> lines,
         String stages,
-        boolean open,
         Optional<StoryExampleView> example,
-        Optional<Coaching.Rewrite> rewrite) {
+        boolean canSave) {
 
-    static RoundDebriefSection of(RoundAdvice advice, RoundExerciseState item, RoundResult result) {
-        MockUserContext mock = advice.mock();
-        RoundState round = advice.round();
-        Optional<Scorecard> score = Optional.ofNullable(result.scores().get(item.index()));
+    static RoundDebriefSection of(MockUserContext mock, RoundState round, RoundExerciseState item) {
         InterviewerNotes notes = mock.notes(item);
-        List<ConversationLine> lines =
-                InterviewConversation.of(mock, round, item).lines();
         return new RoundDebriefSection(
                 mock.name(item),
-                round.gradedItems().size() > 1 ? score.map(RoundDebrief::rows).orElse(List.of()) : List.of(),
-                yours(item),
+                item.index(),
+                item.exercise().is(ExerciseId.QUESTION) ? item.written() : "",
                 mock.problem(item).map(RoundDebriefSection::strong).orElse(notes.signals()),
                 mock.stories().of(item),
                 FollowUpPair.of(
-                        lines,
+                        InterviewConversation.of(mock, round, item).lines(),
                         mock.brief(round, item)
                                 .map(Brief::followUps)
                                 .filter(_ -> !item.isProblem())
                                 .orElse(notes.followUps())),
-                lines,
-                stages(mock, advice.round(), item),
-                !round.plan().reader()
-                        && score.isEmpty()
-                        && (item.index() == 0 || !item.written().isBlank()),
+                stages(mock, round, item),
                 mock.question(item).flatMap(mock.app().interview()::example).map(StoryExampleView::new),
-                advice.coaching().flatMap(coaching -> coaching.rewrite(item.index())));
-    }
-
-    /// Joins all of the candidate's approaches, because a later one may only add to an earlier one.
-    private static String yours(RoundExerciseState item) {
-        return item.approach().isEmpty()
-                ? item.written()
-                : item.approaches().stream()
-                        .map(RoundExerciseState.Approach::text)
-                        .filter(text -> !text.isBlank())
-                        .distinct()
-                        .collect(Collectors.joining("\n\n"));
+                mock.question(item).filter(StoryAnswers::isAboutExperience).isPresent()
+                        && !item.written().isBlank());
     }
 
     /// Describes a strong answer: the last hint, which gives away the whole approach, and the expected complexity.

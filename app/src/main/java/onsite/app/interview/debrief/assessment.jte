@@ -4,6 +4,7 @@
 @template.platform.rounds.debrief(
     chrome = chrome,
     view = view.debrief(),
+    parts = view.parts(),
     next = @`
       @if(view.onward().isPresent())
       @template.platform.rounds.onward(address = view.onward().get())
@@ -17,12 +18,12 @@
       @endif
     `,
     moment = @`
-      @if(view.isJudging())<p class="notice warn">Your score can still go up. <a href="${round.address()}">Check again</a></p>@endif
+      @if(view.isJudging())<p class="notice warn">Onsite is still judging your code, so your score can still go up. <a href="${round.address()}">Check again</a></p>@endif
       @for(var failure : view.failures())
       <div class="stack failed-problem">
         <h2>${failure.problem()}: ${failure.verdict()}</h2>
-        @if(failure.evidence().isPresent())
-        <div class="evidence failing"><section>@template.platform.submissions.evidence(evidence = failure.evidence().get())</section></div>
+        @if(failure.test().isPresent())
+        @template.interview.debrief.failed-test(test = failure.test().get())
         @endif
         <p><a href="${failure.address()}">See your code and its result</a></p>
       </div>
@@ -34,5 +35,6 @@
           Each problem has hundreds of tests, and even a wrong answer passes many of them. So they count in groups: you earn a group if you pass all of its tests.
           Half of the groups have small inputs. If your code gets stuck on a test, Onsite stops it, and the later tests don't run.
         </p>
+        <p>${onsite.coach.mock.AssessmentScore.RULE}</p>
       `)
     `)

@@ -1,39 +1,36 @@
 @import onsite.app.platform.web.PageLayout
 @param PageLayout chrome
 @param onsite.app.interview.debrief.DebriefPage view
-!{var debrief = view.debrief(); var round = debrief.round(); var parts = view.sections(); boolean open = view.advice().open();}
+!{var debrief = view.debrief(); var round = debrief.round(); var sections = view.sections();}
 @template.platform.rounds.debrief(
     chrome = chrome,
-    view = debrief.debrief(),
-    advice = view.advice(),
-    counts = debrief.result().counts() && !round.isRetry(),
-    later = debrief.onward().orElse(null),
+    view = debrief.view(),
+    parts = view.parts(),
     next = @`
   @if(debrief.onward().isPresent())@template.platform.rounds.onward(address = debrief.onward().get())
-  @elseif(view.advice().next().isPresent())@template.platform.practice.next(next = view.advice().next().get(), size = "small")@endif
+  @elseif(view.parts().next().isPresent())@template.platform.practice.next(next = view.parts().next().get(), size = "small")@endif
 `, moment = @`
-  @if(!debrief.result().settled())<p class="notice warn">The judge is still working on your code, so this result may change. <a href="${round.address()}">Check again</a></p>@endif
-  @if(!round.remark().isEmpty())<dl class="moment"><div><dt>Interviewer</dt><dd class="asks">${round.remark()}</dd></div></dl>@endif
+  @for(var section : sections)
+    @if(section.canSave())
+      <form method="post" action="${round.address()}/stories/${section.item()}/save" class="row told" data-once>
+        <button>Save this story</button>
+        @if(sections.size() > 1)<span class="hint-line">${section.name()}</span>@endif
+      </form>
+    @endif
+  @endfor
   @template.platform.answers.slot(chrome = chrome, subject = round.id().text())
 `, more = @`
-  @for(var part : parts)
-    @if(open && part.rewrite().isPresent())
-      @template.platform.rounds.fold(title = parts.size() > 1 ? part.name() + ", tightened" : "Your story, tightened", open = true, content = @`
-        <p class="hint-line">These are your own words, reordered and cut by a model. The marked questions are gaps that only you can fill.</p>
-        <p class="rewrite">@for(var piece : part.rewrite().get().pieces())@if(piece.gap())<mark>${piece.text()}</mark>@else${piece.text()}@endif @endfor</p>
-      `)
-    @endif
+  @for(var section : sections)
     @template.platform.rounds.fold(
-        title = parts.size() > 1 ? part.name() : open ? "Your answer and a strong one" : "Your answer",
-        open = part.open(),
-        content = @`@template.interview.debrief.section(part = part, open = open)`)
+        title = sections.size() > 1 ? section.name() + ": a strong answer" : "A strong answer",
+        content = @`@template.interview.debrief.section(part = section)`)
   @endfor
   @for(var comparison : view.comparisons())
     @template.platform.rounds.fold(title = "Your design and a good one", open = true, content = @`${comparison}`)
   @endfor
   @if(debrief.failing().isPresent())
     @template.platform.rounds.fold(title = "An input that your code failed on", content = @`
-      <div class="evidence failing"><section>@template.platform.submissions.evidence(evidence = debrief.failing().get())</section></div>
+      @template.interview.debrief.failed-test(test = debrief.failing().get())
     `)
   @endif
   @template.interview.debrief.help(help = debrief.help())
@@ -41,21 +38,4 @@
     !{var rework = attempt.rework(stage); String title = attempt.timing().noun() + " " + stage + ": what you changed";}
     @if(rework.isPresent())@template.platform.rounds.fold(title = title, content = @`@template.platform.editor.changes(view = rework.get().diff(), label = title)`)@endif
   @endfor@endfor
-  @if(!parts.isEmpty())
-    @template.platform.rounds.fold(title = "The conversation", id = "conversation", content = @`
-      @for(var part : parts)
-        @template.interview.conversation.lines(lines = part.lines())
-        @if(!part.stages().isEmpty())<p class="hint-line">Time by stage: ${part.stages()}</p>@endif
-      @endfor
-    `)
-  @endif
-  @if(open && !round.isRetry() && debrief.rubric().isPresent())
-    @template.platform.rounds.fold(title = "Grade yourself", id = "own-grades", content = @`
-      <form method="post" action="${round.address()}/grade" class="stack">
-        <p class="hint-line">These are the criteria that interviewers use. Your own grades don't change the result.</p>
-        @template.interview.mock.grades(rubric = debrief.rubric().get(), chosen = round.self())
-        <div class="row"><button>Save grades</button></div>
-      </form>
-    `)
-  @endif
 `)

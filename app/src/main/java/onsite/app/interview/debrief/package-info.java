@@ -1,8 +1,9 @@
-/// The result of a finished mock round, as the candidate and a reader get it.
+/// The debrief of a finished mock round: its result, what a reader gets, what to practice next, and going back to a
+/// moment.
 ///
-/// [RoundDebrief] describes the result, with a [RoundDebriefSection] for each exercise. [RoundSubjects] hands the
-/// candidate's words to a reader, and [RoundExerciseAnswer] prepares those of one exercise. An online
-/// assessment has no words, and gets an [AssessmentDebrief].
+/// Start with [RoundDebriefs], which opens it for any page. [RoundSubjects] puts the round together for a reader, from
+/// each exercise's [ExerciseTimeline]. [JudgeTools] lets the coach run code, and [RoundFork] copies a round for a
+/// retry.
 @NullMarked
 package onsite.app.interview.debrief;
 

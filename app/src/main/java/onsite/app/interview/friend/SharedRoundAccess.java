@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import onsite.app.interview.mock.MockContext;
 import onsite.app.interview.mock.MockSessionService;
+import onsite.app.interview.mock.MockUserContext;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.refusal.RefusalException;
 import onsite.app.platform.refusal.RefusalReason;
@@ -40,6 +41,10 @@ record SharedRoundAccess(MockContext mocks) {
     }
 
     /// The candidate's sessions.
+    MockUserContext candidate(RoundWithFriend shared) {
+        return new MockUserContext(mocks, mocks.app().user(shared.link().candidate()), sessions(shared));
+    }
+
     MockSessionService sessions(RoundWithFriend shared) {
         return mocks.sessions().of(shared.link().candidate());
     }

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import onsite.app.interview.debrief.RoundDebrief;
 import onsite.app.interview.friend.RoundWithFriend.Phase;
 import onsite.app.interview.mock.MockFormFields;
 import onsite.app.platform.refusal.Refusals;
@@ -250,9 +251,9 @@ record SharedRoundActions(
 
     private void grade(Context context, RoundWithFriend shared) {
         requireRoom(shared);
-        MockEvent grades = MockFormFields.interviewerGrades(context, rounds.mocks(), shared.round());
+
         rounds.app().store().inTransaction(shared.link().candidate(), () -> {
-            add(shared, grades);
+            RoundDebrief.of(rounds.candidate(shared), shared.round()).takeFriendsGrade(context);
             rounds.links().shareNotes(shared.id(), context.formParam("share") != null);
         });
     }

@@ -1,7 +1,6 @@
 package onsite.app.interview.friend;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import onsite.app.interview.mock.MockHomeView;
 import onsite.app.interview.mock.RoomPresenceRegistry;
@@ -10,10 +9,8 @@ import onsite.app.platform.drawing.DesignCanvas;
 import onsite.app.platform.submissions.ProblemStatement;
 import onsite.app.platform.submissions.SubmissionResultView;
 import onsite.app.platform.web.Html;
-import onsite.coach.session.ScoreRow;
+import onsite.debrief.Fact;
 import onsite.exercise.Language;
-import onsite.exercise.interview.Grade;
-import onsite.exercise.interview.Rubric;
 
 /// The view model of a round with a friend, for one participant. The candidate's has no [Guide], so no template can
 /// leak an answer.
@@ -70,7 +67,7 @@ public record SharedRoundView(
             List<Prompt> followUps,
             List<String> strong,
             Optional<DesignCanvas> reference,
-            Optional<Rubric> rubric) {}
+            Html bar) {}
 
     /// @param question empty for a hint
     /// @param shown whether it was shown to the candidate
@@ -81,14 +78,14 @@ public record SharedRoundView(
     /// @param why the vote doesn't count; may be empty
     /// @param work the code, or the diagram as text
     /// @param notes the interviewer's; empty for the candidate, unless they were shared
-    /// @param rubric empty for the candidate
+    /// @param bar empty for the candidate
     public record Debrief(
             Seat seat,
             String subject,
             String headline,
             String why,
-            String remark,
-            List<ScoreRow> rows,
+            Html remark,
+            List<Fact> facts,
             boolean design,
             String work,
             Optional<DesignCanvas> picture,
@@ -96,8 +93,8 @@ public record SharedRoundView(
             List<Prompt> followUps,
             String notes,
             boolean notesShared,
-            Optional<Rubric> rubric,
-            Map<String, Grade> grades,
+            Optional<Html> bar,
+            boolean graded,
             Access access) {}
 
     /// The invitation link and its network settings.

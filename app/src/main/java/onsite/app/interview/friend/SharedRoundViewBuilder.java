@@ -2,13 +2,14 @@ package onsite.app.interview.friend;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import onsite.app.interview.debrief.RoundDebrief;
+import onsite.app.interview.feedback.FeedbackView;
 import onsite.app.interview.friend.InterviewerBriefBuilder.Brief;
 import onsite.app.interview.friend.SharedRoundView.Prompt;
 import onsite.app.interview.friend.SharedRoundView.Shown;
@@ -21,11 +22,10 @@ import onsite.app.platform.submissions.ProblemStatement;
 import onsite.app.platform.web.Html;
 import onsite.app.platform.web.Markdown;
 import onsite.coach.mock.RoundResult;
-import onsite.coach.mock.RoundVote;
-import onsite.coach.session.ScoreRow;
+import onsite.debrief.Debrief;
+import onsite.debrief.Fact;
 import onsite.exercise.InterviewerNotes;
 import onsite.exercise.InterviewerNotes.Question;
-import onsite.exercise.Judgement;
 import onsite.exercise.Language;
 import onsite.exercise.Problem;
 import onsite.exercise.interview.Grade;
@@ -110,7 +110,7 @@ record SharedRoundViewBuilder(SharedRoundAccess rounds, InterviewerBriefBuilder 
                 prompts(shared, secrets.followUps(), Question::question),
                 secrets.signals(),
                 picture(brief.reference()),
-                rounds.mocks().rubric(round));
+                Markdown.render(RoundDebrief.of(rounds.candidate(shared), round).bar()));
     }
 
     /// @param written the text that the candidate sees for a question
@@ -139,16 +139,17 @@ record SharedRoundViewBuilder(SharedRoundAccess rounds, InterviewerBriefBuilder 
     SharedRoundView.Debrief debrief(RoundWithFriend shared, SharedRoundView.Access access) {
         Brief brief = briefs.of(shared);
         RoundState round = shared.round();
-        RoundResult result = rounds.sessions(shared).result(round);
-        boolean graded = !round.interviewer().isEmpty();
+        var debrief = RoundDebrief.of(rounds.candidate(shared), round);
+        RoundResult result = debrief.result();
+        Optional<Debrief> graded = result.debrief().filter(Debrief::counts);
         String work = rounds.text(shared.id(), shared.link().language()).now();
         return new SharedRoundView.Debrief(
                 seat(shared),
                 brief.name() + ", with " + shared.other(),
                 headline(shared, result),
-                graded ? result.why() : "",
-                round.remark(),
-                rows(shared),
+                graded.map(Debrief::capped).orElse(""),
+                FeedbackView.render(graded.map(Debrief::text).orElse("")),
+                facts(shared, result),
                 !shared.isCoding(),
                 work,
                 shared.isCoding() ? Optional.empty() : picture(work),
@@ -158,43 +159,31 @@ record SharedRoundViewBuilder(SharedRoundAccess rounds, InterviewerBriefBuilder 
                         ? rounds.text(shared.id(), RoundWithFriend.NOTES).now()
                         : "",
                 shared.link().notesShared(),
-                shared.interviews() ? rounds.mocks().rubric(round) : Optional.empty(),
-                round.interviewer(),
+                shared.interviews() ? Optional.of(Markdown.render(debrief.bar())) : Optional.empty(),
+                graded.isPresent(),
                 access);
     }
 
     private static String headline(RoundWithFriend shared, RoundResult result) {
-        if (shared.round().interviewer().isEmpty()) {
+        Optional<Grade> vote = result.debrief().flatMap(Debrief::countedGrade);
+        if (vote.isEmpty()) {
             return shared.interviews()
                     ? "How did " + shared.other() + " do?"
                     : shared.other() + " hasn't graded the round yet.";
         }
-        Grade vote = RoundVote.of(shared.round().interviewer().values());
-        return (shared.interviews() ? "You" : shared.other())
-                + " voted "
-                + vote.label().toLowerCase(Locale.ROOT)
-                + (result.vote().isPresent() ? "." : ", but it doesn't count.");
+
+        return vote.get().label() + (result.vote().isPresent() ? "." : ", but it doesn't count.");
     }
 
-    /// The interviewer's grades, then the tests, hints and time that Onsite recorded.
-    private List<ScoreRow> rows(RoundWithFriend shared) {
+    private List<Fact> facts(RoundWithFriend shared, RoundResult result) {
         RoundState round = shared.round();
-        RoundExerciseState item = shared.item();
-        List<ScoreRow> rows = new ArrayList<>(rounds.sessions(shared).results().gradeRows(round));
-        if (shared.isCoding()) {
-            List<String> runs = new ArrayList<>();
-            for (RoundExerciseState.Sent sent : item.submissions()) {
-                Optional<Judgement> judgement = rounds.sessions(shared).scores().judgement(sent.id());
-                runs.add(judgement.map(Judgement::label).orElse("No verdict yet") + " at "
-                        + HumanFormat.clock(item.at(sent.seq())));
-            }
-            String tests = runs.isEmpty() ? "Nobody ran the full test suite." : String.join("\n", runs);
-            rows.add(new ScoreRow("Tests", 0, 0, "", tests));
-            int hints = item.hints().size();
-            rows.add(new ScoreRow("Hints", 0, 0, "", hints == 0 ? "None" : hints + " in writing"));
-        }
-        String time = HumanFormat.clock(round.used(rounds.app().now()));
-        rows.add(new ScoreRow("Time", 0, 0, "", time + " of " + round.plan().minutes() + " minutes"));
-        return rows;
+        List<Fact> facts = new ArrayList<>();
+        result.measured().headline().forEach(line -> facts.add(new Fact("Result", "", line)));
+        facts.addAll(result.measured().facts());
+        facts.add(new Fact(
+                "Length",
+                HumanFormat.clock(round.used(rounds.app().now())),
+                "The round has " + round.plan().minutes() + " minutes."));
+        return facts;
     }
 }

@@ -11,23 +11,23 @@
       <p class="muted">${view.subject()}</p>
       <h1 id="outcome" class="wordy">${view.headline()}</h1>
       @if(!view.why().isEmpty())<p class="lead" id="why">${view.why()}</p>@endif
-      @if(!view.remark().isEmpty())<dl class="moment"><div><dt>Comment</dt><dd class="asks">${view.remark()}</dd></div></dl>@endif
-      @template.platform.rounds.scores(rows = view.rows())
+      <div class="prose" id="debrief-text">${view.remark()}</div>
+      @template.interview.feedback.facts(facts = view.facts())
     </div>
     <p class="notice bad" id="trouble" role="alert" hidden></p>
     <div class="folds">
-      @if(view.rubric().isPresent())
+      @if(view.bar().isPresent())
       @template.platform.rounds.fold(
-          title = view.grades().isEmpty() ? "Grade the round" : "Change your grades",
+          title = view.graded() ? "Add a note" : "Grade the round",
           id = "grading",
-          open = view.grades().isEmpty(),
+          open = !view.graded(),
           content = @`
       <form method="post" action="${seat.address()}/grade" class="stack">
-        @template.interview.mock.grades(rubric = view.rubric().get(), chosen = view.grades())
-        <label for="remark">Comment for ${seat.other()}</label>
-        <textarea id="remark" name="remark" rows="3" maxlength="2000">${view.remark()}</textarea>
+        <div class="prose" id="bar">${view.bar().get()}</div>
+        <p class="hint-line">Your first grade is final.</p>
+        @template.interview.feedback.grade-fields(candidate = seat.other())
         <label class="check"><input type="checkbox" name="share" value="yes" checked="${view.notesShared()}"> Show my notes to ${seat.other()}</label>
-        <div class="row"><button class="primary">${Icons.of("check")}Save grades</button></div>
+        <div class="row"><button class="primary">${Icons.of("check")}Save</button></div>
       </form>
       `)
       @endif

@@ -1,7 +1,7 @@
 @import onsite.app.platform.web.PageLayout
 @import onsite.app.platform.web.Icons
 @import onsite.app.interview.friend.SharedDiagramRoutes
-@import onsite.exercise.interview.Grade
+
 @param PageLayout chrome
 @param onsite.app.interview.friend.SharedRoundView view
 !{var seat = view.seat(); boolean running = seat.phase().equals("running"); boolean coding = !view.languages().isEmpty();}
@@ -32,18 +32,7 @@
       <ul class="plain-list">@for(String line : guide.strong())<li>${line}</li>@endfor</ul>
       @if(guide.reference().isPresent())@template.platform.drawing.canvas(canvas = guide.reference().get(), arrow = "reference-arrow")@endif
     </details>
-    @if(guide.rubric().isPresent())
-    <details class="more"><summary>What the grades mean</summary>
-    @for(var criterion : guide.rubric().get().criteria())
-      <h3>${criterion.name()}</h3>
-      <dl class="anchors">
-        @for(var grade : Grade.values())
-          <div><dt>${grade.label()}</dt><dd>${criterion.anchor(grade)}</dd></div>
-        @endfor
-      </dl>
-    @endfor
-    </details>
-    @endif
+    <details class="more"><summary>What a yes is</summary><div class="prose" id="bar">${guide.bar()}</div></details>
     </div>
     <section id="looked-for" data-follows>@if(!guide.lookedFor().isEmpty())<h3>In this stage, look for</h3>
       <ul class="plain-list">
@@ -120,17 +109,10 @@
     @endif
   </section>
   @if(view.guide().isPresent())
-  <section class="talk" id="talk" aria-label="Your notes and grades">
-    <p class="pane-head"><span class="only-you">${Icons.of("lock")}Your notes and grades</span></p>
+  <section class="talk" id="talk" aria-label="Your notes">
+    <p class="pane-head"><span class="only-you">${Icons.of("lock")}Your notes</span></p>
     <div id="own-notes"></div>
-    @if(view.guide().get().rubric().isPresent())
-    <div class="answering">@for(var criterion : view.guide().get().rubric().get().criteria())
-      <fieldset class="grade">
-        <legend>${criterion.name()}</legend>
-        @for(var grade : Grade.values())<label title="${criterion.anchor(grade)}"><input type="radio" name="grade.${criterion.id()}" value="${grade.id()}"><span>${grade.label()}</span></label>@endfor
-      </fieldset>
-    @endfor</div>
-    @endif
+    
   </section>
   @else
   <section class="talk" id="talk" aria-label="${seat.other()}">

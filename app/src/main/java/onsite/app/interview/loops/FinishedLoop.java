@@ -5,18 +5,17 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import onsite.app.interview.mock.MockUserContext;
 import onsite.app.platform.rounds.InterviewLoopState;
-import onsite.app.platform.rounds.KeptRound;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.store.ResultStore;
 import onsite.coach.mock.HiringDecision;
 import onsite.coach.mock.LoopDecision;
 import onsite.coach.mock.MockLoop.LoopRound;
 import onsite.coach.mock.RoundResult;
-import onsite.coach.mock.WordsVote;
+import onsite.debrief.Reader;
 import onsite.exercise.text.HumanFormat;
-import onsite.rubrics.Reader;
 
 /// A loop whose rounds have all ended. Its decision is stored once their results are final.
 ///
@@ -43,40 +42,24 @@ record FinishedLoop(MockUserContext mock, InterviewLoopState loop, List<RoundSta
         about(counted, round -> !rounds.contains(round))
                 .ifPresent(which ->
                         caveats.add("The decision uses your first try at " + which + ". Later tries are practice."));
-        about(counted, this::isCodeAlone)
+        about(counted, round -> mock.sessions().result(round).isCodeAlone())
                 .ifPresent(which ->
                         caveats.add("In " + which + ", only the code was graded. Nobody checked your explanation."));
-        about(counted, this::hasFriendsForm)
-                .ifPresent(
-                        which -> caveats.add(
-                                "In " + which
-                                        + ", the grade comes from a friend's form that was filled in on your computer. Onsite can't tell who did that."));
-        about(
-                        counted,
-                        round -> !round.interviewer().isEmpty()
-                                && mock.sessions().result(round).wordsVote().state() != WordsVote.State.CODE_ALONE
-                                && mock.sessions().result(round).vote().isPresent())
-                .ifPresent(
-                        which -> caveats.add(
-                                "In " + which
-                                        + ", the grade includes what was entered on the interviewer's page. Anybody with its link can do that."));
+        about(counted, round -> isGradedBy(round, Reader.Delivery.FRIEND))
+                .ifPresent(which -> caveats.add(
+                        "In " + which + ", a friend gave the grade. Onsite can't tell who filled in that form."));
+        about(counted, round -> isGradedBy(round, Reader.Delivery.CHAT) || isGradedBy(round, Reader.Delivery.MCP))
+                .ifPresent(which ->
+                        caveats.add("In " + which + ", the grade came from a chat or an app, outside Onsite."));
         return caveats;
     }
 
-    private boolean isCodeAlone(RoundState round) {
-        RoundResult result = mock.sessions().result(round);
-        return result.vote().isPresent() && result.wordsVote().state() == WordsVote.State.CODE_ALONE;
-    }
-
-    private boolean hasFriendsForm(RoundState round) {
-        return mock
-                .sessions()
-                .scores()
-                .reading(round)
-                .filter(reading -> reading.vote().isPresent())
-                .stream()
-                .flatMap(reading -> reading.readers().stream())
-                .anyMatch(reader -> reader.delivery() == Reader.Delivery.FRIEND);
+    private boolean isGradedBy(RoundState round, Reader.Delivery delivery) {
+        return mock.sessions()
+                .result(round)
+                .grader()
+                .filter(reader -> reader.delivery() == delivery)
+                .isPresent();
     }
 
     /// Such as `rounds 1 and 3`; empty if it applies to none.
@@ -115,9 +98,7 @@ record FinishedLoop(MockUserContext mock, InterviewLoopState loop, List<RoundSta
         return kept(first).map(results -> {
             List<KeptDecision.Round> basis = basis(first, results);
             return stored(basis).orElseGet(() -> {
-                var decided = new KeptDecision(
-                        basis,
-                        decide(first, results.stream().map(KeptRound::result).toList()));
+                var decided = new KeptDecision(basis, decide(first, results));
                 return store().keep(
                                 loop.id().text(),
                                 decided,
@@ -128,25 +109,20 @@ record FinishedLoop(MockUserContext mock, InterviewLoopState loop, List<RoundSta
         });
     }
 
-    /// Empty unless all of their results are final.
-    private Optional<List<KeptRound>> kept(List<RoundState> tries) {
-        List<KeptRound> results = tries.stream()
-                .flatMap(round -> mock.sessions().results().keep(round).stream())
-                .toList();
-        return results.size() == tries.size() ? Optional.of(results) : Optional.empty();
+    /// Empty unless all of their measurements are final.
+    private Optional<List<RoundResult>> kept(List<RoundState> tries) {
+        return tries.stream().allMatch(mock.sessions().results()::keep)
+                ? Optional.of(tries.stream().map(mock.sessions()::result).toList())
+                : Optional.empty();
     }
 
-    private static List<KeptDecision.Round> basis(List<RoundState> tries, List<KeptRound> results) {
-        List<KeptDecision.Round> basis = new ArrayList<>();
-        for (int i = 0; i < tries.size(); i++) {
-            KeptRound kept = results.get(i);
-            basis.add(new KeptDecision.Round(
-                    tries.get(i).id().text(),
-                    kept.work(),
-                    kept.words(),
-                    kept.result().vote()));
-        }
-        return basis;
+    private static List<KeptDecision.Round> basis(List<RoundState> tries, List<RoundResult> results) {
+        return IntStream.range(0, tries.size())
+                .mapToObj(i -> new KeptDecision.Round(
+                        tries.get(i).id().text(),
+                        results.get(i).vote(),
+                        results.get(i).read().isPresent()))
+                .toList();
     }
 
     private Optional<HiringDecision> stored(List<KeptDecision.Round> basis) {

@@ -35,7 +35,7 @@ import onsite.exercise.interview.Company;
 import onsite.incident.drill.Drill;
 import onsite.incident.drill.DrillCatalog;
 
-/// Routes for the interviewer's page of a whole loop: the script, the candidate's live work, and the rubric.
+/// Routes for the interviewer's page of a whole loop: the script, the candidate's live work, and the grade.
 public final class InterviewerPages implements Routes {
     private static final String PATH = "/interviewer/{id}";
 
@@ -44,6 +44,10 @@ public final class InterviewerPages implements Routes {
 
     private interface Action {
         MockEvent event(Context context, MockUserContext mock, RoundState round);
+    }
+
+    private interface Step {
+        void take(Context context, MockUserContext mock, RoundState round);
     }
 
     public InterviewerPages(MockContext mocks) {
@@ -56,7 +60,8 @@ public final class InterviewerPages implements Routes {
         routes.post(PATH + "/hint", form(InterviewerPages::hint));
         routes.post(PATH + "/say", form(InterviewerPages::say));
         routes.post(
-                PATH + "/grade", form((context, _, round) -> MockFormFields.interviewerGrades(context, mocks, round)));
+                PATH + "/grade",
+                onRound((context, mock, round) -> RoundDebrief.of(mock, round).takeFriendsGrade(context)));
     }
 
     private void page(Context context) {
@@ -77,16 +82,22 @@ public final class InterviewerPages implements Routes {
                         .map(Company::style)
                         .orElse(List.of()),
                 begun.stream()
-                        .map(r -> tab(loop, r, shown, newest.filter(r::equals).isPresent()))
+                        .map(r -> tab(
+                                loop,
+                                r,
+                                shown,
+                                newest.filter(r::equals).isPresent(),
+                                r.plan().isAssessment()
+                                        || mock.sessions().result(r).read().isPresent()))
                         .toList(),
                 shown.map(round -> round(mock, loop, round)));
         mocks.app().show(context, "interview/loops/interviewer", "Interviewer: " + loop.company(), Section.NONE, view);
     }
 
     private static InterviewerView.Tab tab(
-            InterviewLoopState loop, RoundState round, Optional<RoundState> shown, boolean newest) {
+            InterviewLoopState loop, RoundState round, Optional<RoundState> shown, boolean newest, boolean isGraded) {
         int number = round.plan().number();
-        String ungraded = round.ended() && round.interviewer().isEmpty() ? ", not graded" : "";
+        String ungraded = round.ended() && !isGraded ? ", not graded" : "";
         return new InterviewerView.Tab(
                 "/interviewer/" + loop.link() + (newest ? "" : "?round=" + number),
                 number + ". " + round.plan().name() + ungraded,
@@ -100,9 +111,7 @@ public final class InterviewerPages implements Routes {
                 loop.loop().rounds().get(round.plan().number() - 1).round().lookedFor(),
                 round.items().stream().map(item -> script(mock, round, item)).toList(),
                 mock.sessions().codes(round.id()).stream().findFirst(),
-                mocks.rubric(round),
-                debrief.rows(),
-                debrief.effect());
+                debrief);
     }
 
     private Script script(MockUserContext mock, RoundState round, RoundExerciseState item) {
@@ -142,8 +151,12 @@ public final class InterviewerPages implements Routes {
         return new Question(question, answer, List.of());
     }
 
-    /// Handles a form with a `round` field, and returns to that round's tab.
     private Handler form(Action action) {
+        return onRound((context, mock, round) -> mock.sessions().add(round, action.event(context, mock, round)));
+    }
+
+    /// Handles a form with a `round` field, and returns to that round's tab.
+    private Handler onRound(Step step) {
         return context -> {
             MockUserContext mock = mocks.interviewer(context);
             InterviewLoopState loop = mock.behind(context);
@@ -151,7 +164,7 @@ public final class InterviewerPages implements Routes {
             RoundState round = mock.sessions()
                     .round(loop, number)
                     .orElseThrow(() -> Refusals.notFound("No such round", "Round " + number + " hasn't started yet."));
-            mock.sessions().add(round, action.event(context, mock, round));
+            step.take(context, mock, round);
             context.redirect(
                     "/interviewer/" + loop.link() + "?round=" + round.plan().number(), HttpStatus.SEE_OTHER);
         };

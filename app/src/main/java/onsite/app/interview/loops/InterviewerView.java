@@ -3,14 +3,13 @@ package onsite.app.interview.loops;
 import java.util.List;
 import java.util.Optional;
 import onsite.app.interview.conversation.ConversationLine;
+import onsite.app.interview.debrief.RoundDebrief;
 import onsite.app.interview.mock.CodingView;
 import onsite.app.interview.mock.RoundTimer;
 import onsite.app.platform.rounds.InterviewLoopState;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.store.Draft;
-import onsite.coach.session.ScoreRow;
 import onsite.exercise.InterviewerNotes;
-import onsite.exercise.interview.Rubric;
 import onsite.interviewer.Intent;
 
 /// The view model of the interviewer's page.
@@ -26,15 +25,12 @@ public record InterviewerView(
 
     /// @param scripts of each exercise, in order
     /// @param code the latest text in the candidate's editor
-    /// @param effect explains how the saved grades affect the result
     public record Round(
             RoundTimer timer,
             List<String> lookedFor,
             List<Script> scripts,
             Optional<Draft> code,
-            Optional<Rubric> rubric,
-            List<ScoreRow> measured,
-            String effect) {}
+            RoundDebrief debrief) {}
 
     /// @param asks Markdown
     /// @param code for the candidate to read; may be empty

@@ -2,7 +2,6 @@ package onsite.app.interview.loops;
 
 import java.util.List;
 import java.util.Optional;
-import onsite.app.platform.rounds.KeptRound;
 import onsite.app.platform.store.JournalEntryKind;
 import onsite.app.platform.store.JournalEntryKind.Trait;
 import onsite.coach.mock.HiringDecision;
@@ -14,7 +13,9 @@ public record KeptDecision(List<Round> rounds, HiringDecision decision) {
             JournalEntryKind.of("loop-decision", KeptDecision.class, Trait.COMPUTED);
 
     /// Identifies a round's result.
-    public record Round(String id, KeptRound.Work work, KeptRound.Words words, Optional<Grade> vote) {}
+    ///
+    /// @param read whether a reader gave the vote
+    public record Round(String id, Optional<Grade> vote, boolean read) {}
 
     public KeptDecision {
         rounds = List.copyOf(rounds);

@@ -23,7 +23,7 @@ import onsite.exercise.interview.Grade;
 import onsite.exercise.interview.Question;
 import onsite.exercise.text.HumanFormat;
 
-/// The view model of a mock interview loop. A round's result stays hidden until the candidate has guessed it.
+/// The view model of a mock interview loop.
 ///
 /// @param begun the rounds that have started, in order
 /// @param link the URL of the interviewer's page
@@ -31,7 +31,7 @@ public record LoopView(MockUserContext mock, InterviewLoopState loop, List<Round
 
     /// @param address its page's URL; empty until it starts
     /// @param lines its contents, or how it went
-    /// @param state such as `45 min`, `Paused` or `16 of 20: Yes`
+    /// @param state such as `45 min`, `Paused` or `Yes`
     /// @param action its button's label; empty unless it's the current round
     /// @param again whether it has no vote, and can be repeated
     public record Round(
@@ -65,10 +65,10 @@ public record LoopView(MockUserContext mock, InterviewLoopState loop, List<Round
                     .findFirst();
             List<String> tries = tries(round, replaced);
             rounds.add(
-                    state.filter(LoopView::isDone).isPresent()
+                    state.filter(RoundState::ended).isPresent()
                             ? done(round, state.get(), tries)
                             : open(round, state, turn, tries));
-            turn = turn && state.filter(LoopView::isDone).isPresent();
+            turn = turn && state.filter(RoundState::ended).isPresent();
         }
         return rounds;
     }
@@ -125,7 +125,7 @@ public record LoopView(MockUserContext mock, InterviewLoopState loop, List<Round
     /// The questions that none of the candidate's stories fits.
     public List<Question> withoutStory() {
         return begun.stream()
-                .filter(LoopView::isDone)
+                .filter(RoundState::ended)
                 .flatMap(round -> mock.stories().without(round).stream())
                 .distinct()
                 .toList();
@@ -140,7 +140,7 @@ public record LoopView(MockUserContext mock, InterviewLoopState loop, List<Round
     }
 
     private boolean isOver() {
-        return begun.stream().filter(LoopView::isDone).count()
+        return begun.stream().filter(RoundState::ended).count()
                 >= loop.loop().rounds().size();
     }
 
@@ -155,7 +155,7 @@ public record LoopView(MockUserContext mock, InterviewLoopState loop, List<Round
                 .anyMatch(round -> RoundPlan.of(loop.id(), round).needsReader());
         return !words || isOver()
                 ? ""
-                : "Onsite can't grade your words by itself. For a decision, get feedback after each round, from a language model, any chat, or a friend. Without it, you can still go through your stories yourself.";
+                : "Onsite can't grade your words by itself. For a decision, have each round graded by a language model, any chat, or a friend.";
     }
 
     /// A line about the earlier tries of a round, if it had any.
@@ -169,10 +169,6 @@ public record LoopView(MockUserContext mock, InterviewLoopState loop, List<Round
         String count = earlier.size() == 1 ? "Second try" : "Try " + (earlier.size() + 1);
         return List.of(count + ". Last time: "
                 + String.join(" ", RoundDebrief.of(mock, earlier.getLast()).headline()));
-    }
-
-    private static boolean isDone(RoundState round) {
-        return round.ended() && round.isRevealed();
     }
 
     /// A loop's status, in a few words.
@@ -201,7 +197,7 @@ public record LoopView(MockUserContext mock, InterviewLoopState loop, List<Round
         if (round.exercises().size() > 1) {
             lines.addFirst(HumanFormat.count(round.exercises().size(), "question"));
         }
-        boolean ended = state.filter(RoundState::ended).isPresent();
+
         return new Round(
                 round.number(),
                 state.map(RoundState::address).orElse(""),
@@ -210,7 +206,7 @@ public record LoopView(MockUserContext mock, InterviewLoopState loop, List<Round
                 round.round().minutes(),
                 lines,
                 state.map(RoundState::status).orElse(round.round().minutes() + " min"),
-                !turn ? "" : state.isEmpty() ? "Start" : ended ? "See how it went" : "Continue",
+                !turn ? "" : state.isEmpty() ? "Start" : "Continue",
                 false,
                 false);
     }
@@ -218,23 +214,17 @@ public record LoopView(MockUserContext mock, InterviewLoopState loop, List<Round
     private Round done(LoopRound round, RoundState state, List<String> tries) {
         RoundResult result = mock.sessions().result(state);
         List<String> lines = new ArrayList<>();
-        if (result.why().isEmpty()
-                && (result.scores().size() == 1
-                        || state.plan().isAssessment()
-                        || !result.counts()
-                        || state.plan().needsReader())) {
-            lines.add(String.join(" ", new RoundDebrief(mock, state, result).headline()));
-        }
-        if (!result.why().isEmpty()) {
-            lines.add(result.why());
+        if (!result.measured().headline().isEmpty()) {
+            lines.add(String.join(" ", result.measured().headline()));
         }
         // An assessment counts the best submission, not the last one.
         state.items().stream()
                 .filter(item -> !item.plan().assessed())
                 .forEach(item -> verdict(item).ifPresent(lines::add));
-        if (!state.remark().isEmpty()) {
-            lines.add("Your interviewer: “" + state.remark() + "”");
+        if (!result.counts()) {
+            lines.add("There's too little work in it for a grade.");
         }
+        result.grader().ifPresent(reader -> lines.add("Graded by " + reader.words() + "."));
         lines.addAll(tries);
         return new Round(
                 round.number(),
@@ -247,15 +237,8 @@ public record LoopView(MockUserContext mock, InterviewLoopState loop, List<Round
                 lines,
                 result.counts() ? result.words() : "Doesn't count",
                 "",
-                result.canBeRepeated() && mayRepeat(state),
+                result.canBeRepeated(),
                 result.vote().filter(Grade::isForHiring).isPresent());
-    }
-
-    /// Follow-up questions come first. A round with too little in it has none.
-    private boolean mayRepeat(RoundState round) {
-        RoundResult result = mock.sessions().result(round);
-        return !result.awaitsReader()
-                || !new RoundDebrief(mock, round, result).reading().hidesAnswers();
     }
 
     private Optional<String> verdict(RoundExerciseState item) {

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.stream.IntStream;
-import onsite.app.interview.debrief.AssessmentDebrief;
 import onsite.app.interview.mock.MockContext;
 import onsite.app.interview.mock.MockFormFields;
 import onsite.app.interview.mock.MockHomeView;
@@ -28,7 +27,6 @@ import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.app.platform.web.RepeatedForms;
 import onsite.app.platform.web.Routes;
-import onsite.catalog.interview.InterviewContent;
 import onsite.coach.mock.LoopRequest;
 import onsite.coach.mock.MockLoop;
 import onsite.exercise.ExerciseId;
@@ -38,7 +36,6 @@ import onsite.exercise.interview.Company;
 import onsite.exercise.interview.Level;
 import onsite.exercise.interview.LoopPhase;
 import onsite.exercise.interview.Question;
-import onsite.exercise.interview.Round;
 import onsite.exercise.interview.RoundType;
 
 /// Routes for mock interview loops: the company list, starting a loop, and the loop's page.
@@ -72,16 +69,14 @@ public record MockPages(MockContext mocks) implements Routes {
                 round.current().map(mock::name).orElse(round.plan().name()),
                 round.plan().name(),
                 mock.app().results().moment(round.startedAt()),
-                round.ended() && round.isRevealed() ? describeResult(mock, round) : round.status());
+                round.ended() ? describeResult(mock, round) : round.status());
     }
 
     private static String describeResult(MockUserContext mock, RoundState round) {
         if (round.isRetry()) {
             return DebriefView.RETRY;
         }
-        String words = round.plan().isAssessment()
-                ? AssessmentDebrief.of(mock, round).words()
-                : mock.sessions().result(round).words();
+        String words = mock.sessions().result(round).words();
         return mock.sessions().firstSight().of(round).isPractice() ? words + " (practice)" : words;
     }
 
@@ -192,19 +187,10 @@ public record MockPages(MockContext mocks) implements Routes {
     }
 
     private void start(MockUserContext mock, Context context) {
-        InterviewContent content = mocks.app().interview();
         Company company = company(mock, context);
         Level level = Level.of(MockFormFields.text(context, "level"))
                 .orElseThrow(() -> Refusals.invalid("Unknown level", "Choose " + Level.IDS + "."));
         var request = new LoopRequest(company, level, context.formParam("optional") != null, seed(context));
-        List<RoundType> unrated = request.rounds().stream()
-                .map(Round::type)
-                .filter(type -> !content.rubrics().containsKey(type))
-                .toList();
-        if (!unrated.isEmpty()) {
-            throw Refusals.conflict(
-                    "No rubric", "The content folder has no grading criteria for these rounds: " + unrated + ".");
-        }
         var id = mock.sessions().begin(mock.draws().loop(request), company.name());
         context.redirect("/mocks/" + id, HttpStatus.SEE_OTHER);
     }

@@ -10,7 +10,6 @@ import onsite.app.platform.rounds.RoundState;
 import onsite.career.story.Story;
 import onsite.coach.mock.HiringDecision;
 import onsite.coach.mock.LoopDecision;
-import onsite.rubrics.Reading;
 import onsite.rubrics.Retelling;
 
 /// Finds the stories that a loop's interviewers heard more than once, as they would when they compare notes.
@@ -52,42 +51,27 @@ record RepeatedStories(MockUserContext mock, List<RoundState> rounds) {
         List<String> reasons = new ArrayList<>(decision.reasons());
         for (RoundState round : rounds) {
             for (RoundExerciseState item : round.items()) {
-                String opening = hasDeletedTranscript(round)
-                        ? "…"
-                        : story(round, item).map(Retelling::opening).orElse("…");
+                String opening = story(round, item).map(Retelling::opening).orElse("…");
                 reasons.replaceAll(reason -> reason.replace(placeholder(round, item), opening));
             }
         }
         return new HiringDecision(decision.outcome(), reasons);
     }
 
-    /// What's left of such a round may not be the story.
-    private boolean hasDeletedTranscript(RoundState round) {
-        return mock.sessions().scores().reading(round).stream()
-                .flatMap(reading -> reading.parts().stream())
-                .anyMatch(part -> part.answer().spoken().equals(Reading.ERASED));
-    }
-
     private static String placeholder(RoundState round, RoundExerciseState item) {
         return "{story " + round.id() + "/" + item.index() + "}";
     }
 
-    /// The longest message about a question that asks for a story, whether typed, spoken or added after the round.
+    /// The longest message about a question that asks for a story, typed or spoken.
     private Optional<String> story(RoundState round, RoundExerciseState item) {
         var question = mock.question(item).filter(Story::isAskedFor);
-        if (question.isEmpty() || !round.plan().reader()) {
+        if (question.isEmpty() || round.plan().shared()) {
             return Optional.empty();
         }
         List<String> messages = new ArrayList<>();
         messages.add(item.notes());
         item.answers().forEach(answer -> messages.add(answer.text()));
-        List<Reading.Part> parts =
-                mock.sessions().scores().reading(round).map(Reading::parts).orElse(List.of());
-        for (Reading.Part part : parts) {
-            if (part.answer().title().startsWith(question.get().name())) {
-                messages.addAll(part.whole().words());
-            }
-        }
+
         return messages.stream().max(Comparator.comparingInt(String::length));
     }
 }

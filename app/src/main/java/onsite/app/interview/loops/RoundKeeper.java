@@ -1,7 +1,6 @@
 package onsite.app.interview.loops;
 
 import java.util.List;
-import onsite.app.interview.advice.AdviceService;
 import onsite.app.interview.conversation.TranscriptKeeper;
 import onsite.app.interview.mock.MockContext;
 import onsite.app.interview.mock.MockSessionService;
@@ -11,10 +10,9 @@ import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.store.PersonId;
 
-/// Stores what no page has asked for yet: the results, lines and advice of a person's rounds, and the decisions of
-/// their
-/// finished loops.
-public record RoundKeeper(MockContext mocks, AdviceService advice, PersonId person) {
+/// Stores what no page has asked for yet: the measurements and lines of a person's rounds, and the decisions of
+/// their finished loops.
+public record RoundKeeper(MockContext mocks, PersonId person) {
     public void keepAll() {
         MockSessionService sessions = mocks.sessions().of(person);
         List<RoundState> rounds = sessions.all();
@@ -29,7 +27,6 @@ public record RoundKeeper(MockContext mocks, AdviceService advice, PersonId pers
         rounds.stream()
                 .filter(round -> !round.plan().shared() && !round.plan().isAssessment())
                 .forEach(this::keepLines);
-        rounds.forEach(round -> advice.keep(mock(), round));
     }
 
     private void keepLines(RoundState round) {

@@ -2,7 +2,6 @@
 @import onsite.app.platform.web.Markdown
 @import onsite.exercise.text.HumanFormat
 @import onsite.app.interview.loops.InterviewerView
-@import onsite.exercise.interview.Grade
 @param InterviewerView view
 @param InterviewerView.Round round
 !{var timer = round.timer(); var state = timer.round(); var plan = state.plan();}
@@ -129,39 +128,30 @@
     </section>
   </div>
 </div>
-@if(round.rubric().isPresent())
+@if(!plan.isAssessment())
+!{var debrief = round.debrief();}
 <section class="rubric" id="rubric-panel" aria-labelledby="rubric-title">
-  <h2 id="rubric-title">Rubric</h2>
-  @if(!state.ended())
-  <p class="hint-line">Read this now, so you know what to look for. You grade the candidate when the round is over.</p>
-  <details class="more"><summary>Criteria</summary>
-  @for(var criterion : round.rubric().get().criteria())
-  <h3>${criterion.name()} <span class="muted">${criterion.question()}</span></h3>
-  <dl class="anchors">@for(var grade : Grade.values())<div><dt>${grade.label()}</dt><dd>${criterion.anchor(grade)}</dd></div>@endfor</dl>
-  @endfor
-  </details>
-  @else
+  <h2 id="rubric-title">The bar</h2>
+  @if(!state.ended())<p class="hint-line">Read this now, so you know what to look for. You grade the candidate when the round is over.</p>@endif
+  <div class="prose" id="bar">${onsite.app.platform.web.Markdown.render(debrief.bar())}</div>
+  @if(state.ended())
   <div class="session-columns">
     <form method="post" action="/interviewer/${view.token()}/grade" class="stack" data-parts="rubric-panel">
       <input type="hidden" name="round" value="${plan.number()}">
-      @template.interview.mock.grades(rubric = round.rubric().get(), chosen = state.interviewer())
-      <label for="remark">Comment for the debrief</label>
-      <textarea id="remark" name="remark" rows="3" maxlength="2000">${state.remark()}</textarea>
-      <div class="row">
-        <button class="primary">${Icons.of("check")}Save grades</button>
-        @if(!state.interviewer().isEmpty())
-        <span class="state solved" id="graded">${Icons.of("check")}Saved</span>
-        @endif
-      </div>
-      @if(!round.effect().isEmpty())<p id="effect">${round.effect()}</p>@endif
+      @if(debrief.result().read().isPresent())
+        <p id="effect">This round's grade is final: ${debrief.result().words()}. ${debrief.grader()} You can still add a note.</p>
+      @elseif(debrief.result().debrief().filter(it -> it.counts()).isPresent())
+        <p id="effect">The grade is saved, but it doesn't count, because the round has too little work in it.</p>
+      @endif
+      @template.interview.feedback.grade-fields()
+      <div class="row"><button class="primary">${Icons.of("check")}Save</button></div>
     </form>
-    <section aria-labelledby="evidence-title">
-      <h3 id="evidence-title">What Onsite measured</h3>
-      @template.platform.rounds.scores(rows = round.measured())
+    <div>
+      @template.interview.feedback.facts(facts = debrief.facts())
       @for(var script : round.scripts())@if(script.coding().isPresent())
       <ul class="plain-list">@for(var run : script.coding().get().runs())<li>${script.name()}, ${run.title()}: @template.platform.submissions.verdict(sign = run.verdict())</li>@endfor</ul>
       @endif@endfor
-    </section>
+    </div>
   </div>
   @endif
 </section>

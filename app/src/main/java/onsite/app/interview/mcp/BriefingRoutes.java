@@ -2,16 +2,18 @@ package onsite.app.interview.mcp;
 
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import onsite.app.exercises.systemdesign.DesignRooms;
-import onsite.app.interview.advice.AdviceService;
 import onsite.app.interview.debrief.RoundDebrief;
+import onsite.app.interview.feedback.FeedbackService;
 import onsite.app.interview.mock.MockContext;
-import onsite.app.interview.reading.ReadingService;
 import onsite.app.platform.answers.Subject;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.refusal.Refusals;
-import onsite.app.platform.rounds.ReadingView;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.store.SessionId;
 import onsite.app.platform.text.RecordJson;
@@ -19,22 +21,25 @@ import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.RequestIdentity;
 import onsite.app.platform.web.RouteAccess;
 import onsite.app.platform.web.Routes;
-import onsite.rubrics.Reader;
-import onsite.rubrics.Reading;
+import onsite.debrief.DebriefRequest;
+import onsite.debrief.Reader;
 
 /// The routes that `onsite mcp` reads from. They're private to it.
 public final class BriefingRoutes implements Routes {
     static final String PATH = "/api/v1/briefings/";
 
+    /// How a request for a debrief begins.
+    static final String REQUEST = "Follow this request";
+
+    private static final Duration MEASURING_MAX = Duration.ofSeconds(15);
+
     private final MockContext mocks;
-    private final ReadingService readings;
-    private final AdviceService advice;
+    private final FeedbackService feedback;
     private final DesignRooms designs;
 
-    public BriefingRoutes(MockContext mocks, AdviceService advice) {
+    public BriefingRoutes(MockContext mocks, FeedbackService feedback) {
         this.mocks = mocks;
-        this.advice = advice;
-        this.readings = advice.reader().readings();
+        this.feedback = feedback;
         this.designs = new DesignRooms(mocks.app());
     }
 
@@ -65,47 +70,70 @@ public final class BriefingRoutes implements Routes {
         respond(context, new RoundBriefer(mocks, designs, user, round(user, context), site(context)).briefing());
     }
 
+    /// The request for the debrief, or else the result.
     private void step(UserContext user, Context context) {
         RoundState round = round(user, context);
-        Optional<Reading> reading = subject(user, round).map(subject -> subject.reading(user.journal()));
-        respond(
-                context,
-                new ReadingBriefer(
-                                round,
-                                reading,
-                                () -> RoundDebrief.of(mocks.user(user), round).debrief(),
-                                () -> advice.of(mocks.user(user), round).priorities(),
-                                site(context))
-                        .step());
+        Optional<Subject> unread = subject(user, round)
+                .filter(it -> it.round().hasWork() && it.debrief(user.journal()).isEmpty());
+        context.result(
+                unread.map(subject -> request(user, subject, context)).orElseGet(() -> result(user, round, context)));
+    }
+
+    /// Earlier debriefs stay out, because the candidate hasn't agreed to send them to this app.
+    private String request(UserContext user, Subject subject, Context context) {
+        return REQUEST + ", and pass your whole reply to submit_reading. Don't show it to the candidate before"
+                + " Onsite has checked it. They can also get their debrief another way, at " + site(context)
+                + subject.address() + ".\n\n"
+                + feedback.request(user, subject, false).textWithCheck();
+    }
+
+    private String result(UserContext user, RoundState round, Context context) {
+        var debrief = RoundDebrief.of(mocks.user(user), round);
+        List<String> lines = new ArrayList<>(debrief.headline());
+        lines.add(debrief.standing());
+        lines.add(debrief.note());
+        debrief.result().debrief().ifPresent(it -> {
+            lines.add(it.capped().isEmpty() ? "" : "The measurements allow no higher grade. " + it.capped());
+            lines.add(
+                    it.counts() || it.grade().isEmpty()
+                            ? ""
+                            : "The reader's grade doesn't count, because it failed Onsite's check. Don't try again: the candidate can get a grade another way, at the address below.");
+            lines.add(it.text().replace("](#line-", "](" + site(context) + round.address() + "#line-"));
+        });
+        debrief.facts().forEach(fact -> lines.add(fact.line()));
+        lines.add("The whole debrief: " + site(context) + round.address());
+        return lines.stream().filter(line -> !line.isBlank()).collect(Collectors.joining("\n"));
     }
 
     private Optional<Subject> subject(UserContext user, RoundState round) {
         if (!round.ended()) {
             throw Refusals.conflict("Not over yet", "The round is still running. Call end_round first.");
         }
+        round.items().stream()
+                .flatMap(item -> item.submissions().stream())
+                .forEach(sent -> mocks.app().submissions().awaitExplanation(sent.id(), MEASURING_MAX));
         Optional<Subject> subject =
-                readings.find(user, RoundState.SUBJECT, round.id().text());
-        if (subject.filter(Subject::transcribing).isPresent()) {
-            throw Refusals.conflict(
-                    "Still transcribing", "Onsite is still transcribing the recording. Try again in a minute.");
+                feedback.find(user, RoundState.SUBJECT, round.id().text());
+        if (subject.isPresent() && !subject.get().waiting().isEmpty()) {
+            throw Refusals.conflict("Not yet", subject.get().waiting() + " Try again in a minute.");
         }
         return subject;
     }
 
+    /// An app gets one try, or it could guess until it passes the check.
     private void takeReply(UserContext user, Context context) {
         Subject subject = subject(user, round(user, context))
-                .orElseThrow(() -> Refusals.conflict("Nothing to read", "The candidate said nothing in this round."));
-        int failures = subject.reading(user.journal()).attempt().number();
-        String reply = FormParams.text(context, "reply", ReadingService.REPLY_MAX);
-        Reading after = readings.takeReply(user, subject, reply, new Reader(Reader.Delivery.MCP, ""))
-                .orElseThrow(() -> Refusals.invalid(
-                        "Not a reply",
-                        "That isn't a complete JSON reply to the current request. end_round returns the request."));
-        if (after.attempt().number() > failures) {
-            throw Refusals.invalid(
-                    "No vote",
-                    after.attempt().failure() + " Don't try again. Tell the candidate to get feedback another way, at "
-                            + site(context) + ReadingView.address(subject.key()) + ".");
+                .orElseThrow(() -> Refusals.conflict("Nothing to read", "This round takes no reader."));
+        try {
+            if (subject.debrief(user.journal()).isEmpty()) {
+                feedback.takeReply(
+                        user,
+                        subject,
+                        FormParams.text(context, "reply", FeedbackService.REPLY_MAX),
+                        Reader.Delivery.MCP);
+            }
+        } catch (DebriefRequest.Unusable e) {
+            throw Refusals.invalid("Not a reply", e.sentence() + " end_round returns the request.");
         }
         step(user, context);
     }

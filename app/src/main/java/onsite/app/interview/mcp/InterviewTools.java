@@ -36,9 +36,10 @@ record InterviewTools(
         You hold a practice interview with Onsite. The person you're talking to is the candidate. Show them each \
         question, and pass on every line that begins with "Interviewer" word for word. Pass each of their messages \
         to `say` exactly as they wrote it, without improving it. Speak as the interviewer only through `turn`, \
-        so that Onsite can count your help, and never show the private notes, a solution or a grade. When the \
+        so that Onsite can count your help, and never show the private notes, a solution or a grade of your own. When the \
         interviewer has no more questions, or the candidate wants to go on, use the action next_question, and \
-        after the last question, end_round. For help with an exercise outside a round, use `tutor`.\
+        after the last question, end_round. It returns a request for the debrief: pass your reply to submit_reading, \
+        and show the candidate only what that returns. For help with an exercise outside a round, use `tutor`.\
         """;
 
     private static final List<String> ACTIONS = List.of(
@@ -71,7 +72,6 @@ record InterviewTools(
                 runTool(),
                 endTool(),
                 readingTool(),
-                followUpsTool(),
                 resultTool(),
                 tutorTool(),
                 pasteTool());
@@ -133,7 +133,7 @@ record InterviewTools(
                 Map.entry("round", ROUND),
                 Map.entry("source", text("The code or the drawing. Leave it out to use what's in Onsite's editor.")),
                 Map.entry("language", choice("The code's language.", languages)),
-                Map.entry("submit", flag("Only when the candidate says so; a failure costs points.")));
+                Map.entry("submit", flag("Only when the candidate says so; a failure counts against them.")));
         return tool(
                 "run",
                 "Runs the candidate's code on their own tests, or checks their drawing. With submit, it "
@@ -151,8 +151,7 @@ record InterviewTools(
         Map<String, Object> properties = Map.of("round", ROUND);
         return tool(
                 "end_round",
-                "Ends the whole round, and returns a request for you to read its answers. For a finished "
-                        + "round, it returns the next step or the debrief.",
+                "Ends the whole round, and returns a request for you to grade it and write its debrief. If it has a debrief already, or nothing to read, it returns the result.",
                 properties,
                 List.of("round"),
                 it -> interview.end(it.text("round")));
@@ -160,26 +159,14 @@ record InterviewTools(
 
     private SyncToolSpecification readingTool() {
         Map<String, Object> properties = Map.ofEntries(
-                Map.entry("round", ROUND), Map.entry("reply", text("The JSON object that the request asks for.")));
+                Map.entry("round", ROUND),
+                Map.entry("reply", text("Your whole reply as Markdown, from its first line to its last.")));
         return tool(
                 "submit_reading",
-                "Takes your reply to the request from end_round. Returns what to correct, follow-up "
-                        + "questions, or where the debrief is.",
+                "Takes your reply to the request from end_round. Returns the debrief as Onsite stored it.",
                 properties,
                 List.of("round", "reply"),
                 it -> interview.submitReading(it.text("round"), it.text("reply")));
-    }
-
-    private SyncToolSpecification followUpsTool() {
-        Map<String, Object> properties = Map.ofEntries(
-                Map.entry("round", ROUND),
-                Map.entry("replies", texts("One for each question, in order and unchanged; empty if they pass.")));
-        return tool(
-                "answer_follow_ups",
-                "Records the candidate's replies to the follow-up questions after a round.",
-                properties,
-                List.of("round", "replies"),
-                it -> interview.answerFollowUps(it.text("round"), it.texts("replies")));
     }
 
     private SyncToolSpecification tutorTool() {
@@ -315,10 +302,6 @@ record InterviewTools(
 
     private static Map<String, Object> text(String description) {
         return Map.of("type", "string", "description", description);
-    }
-
-    private static Map<String, Object> texts(String description) {
-        return Map.of("type", "array", "items", Map.of("type", "string"), "description", description);
     }
 
     private static Map<String, Object> flag(String description) {

@@ -13,12 +13,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.app.interview.mcp.RoundBriefing.Kind;
 import onsite.app.platform.command.LocalServerClient;
-import onsite.app.platform.rounds.ReadingView;
-import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.store.SessionId;
 import onsite.app.platform.terminal.BadInputException;
 import onsite.app.platform.text.RecordJson;
-import onsite.exercise.text.HumanFormat;
 
 /// Carries out an assistant's tool calls on the running server, and returns what's new as text. Thread-safe.
 final class RemoteInterview {
@@ -160,7 +157,8 @@ final class RemoteInterview {
                 post(now, "/draw", Map.of("text", source));
             }
             if (submit) {
-                post(now, "/go", Map.of("step", "deep-dive"));
+                // Until the candidate agrees to the routes, every result is assumed, and sets no ceiling.
+                post(now, "/go", Map.of("step", "deep-dive", "review", "yes"));
             }
             return news(round);
         }
@@ -197,38 +195,22 @@ final class RemoteInterview {
             post(now, "/end", Map.of());
         }
         server.post("/interview/session/" + round + "/end", Map.of());
-        return withOnward(round, step(round));
+        return withOnward(round, server.get(path(round) + "/reading").body());
     }
 
     String submitReading(String round, String reply) {
         String step =
                 server.post(path(round) + "/reading", Map.of("reply", reply)).body();
-        return withOnward(round, RecordJson.read(step, ReadingBriefer.Step.class));
+        return withOnward(round, step);
     }
 
-    String answerFollowUps(String round, List<String> replies) {
-        ReadingBriefer.Step open = step(round);
-        if (replies.size() != open.questions()) {
-            throw new BadInputException("Onsite has " + HumanFormat.count(open.questions(), "open question")
-                    + ", and needs one reply for each, but got " + replies.size() + ".");
+    /// A request ends with the last line of its reply, so nothing may follow it.
+    private String withOnward(String round, String step) {
+        if (step.startsWith(BriefingRoutes.REQUEST)
+                || briefing(round).nextRound().isEmpty()) {
+            return step;
         }
-        Map<String, String> form = new HashMap<>(Map.of("version", open.version()));
-        for (int i = 0; i < replies.size(); i++) {
-            form.put("reply-" + i, replies.get(i));
-        }
-        server.post(ReadingView.address(RoundState.SUBJECT + "/" + round) + "/follow-ups", form);
-        return withOnward(round, step(round));
-    }
-
-    private ReadingBriefer.Step step(String round) {
-        return RecordJson.read(server.get(path(round) + "/reading").body(), ReadingBriefer.Step.class);
-    }
-
-    private String withOnward(String round, ReadingBriefer.Step step) {
-        return step.text()
-                + (briefing(round).nextRound().isEmpty()
-                        ? ""
-                        : "\n\nOnce that's done, start_round with after = " + round + " begins the loop's next round.");
+        return step + "\n\nTo begin the loop's next round, call start_round with after = " + round + ".";
     }
 
     private void post(RoundBriefing now, String form, Map<String, String> fields) {

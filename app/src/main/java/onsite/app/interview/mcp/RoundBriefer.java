@@ -26,7 +26,7 @@ record RoundBriefer(MockContext mocks, DesignRooms designs, UserContext user, Ro
             Actions:
             - approach: text, time, space. The candidate's plan and its complexity, from the list below.
             - test: input, expected. A test of the candidate's own, written like the examples.
-            - hint: no fields. Only when the candidate asks for one; it costs points.
+            - hint: no fields. Only when the candidate asks for one; it counts against them.
             - complexity: time, space. Once the code is accepted.
             The candidate can run or submit at any time. What they say in the chat needs no action. Never write or fix the candidate's code.""";
 
@@ -35,7 +35,7 @@ record RoundBriefer(MockContext mocks, DesignRooms designs, UserContext user, Ro
     private static final String TRACED =
             "\nIn this round, code can only be submitted. A test also needs the field trace: the candidate's own steps.";
     private static final String EXTRA =
-            "There's time for an extra problem, which can't lower the vote. If the candidate wants it, use the action extra_problem.";
+            "There's time for an extra problem, which can't lower the grade. If the candidate wants it, use the action extra_problem.";
     private static final String IN_EDITOR = """
             Ask the candidate to open that page now: they write, run and submit their work there, and talk to you \
             here. If the exercise has several parts, a passing submission opens the next one.""";
@@ -44,7 +44,8 @@ record RoundBriefer(MockContext mocks, DesignRooms designs, UserContext user, Ro
             Actions:
             - look: no fields. Use it when they've submitted or moved on in the browser, to see what's new.""";
 
-    private static final String HINT = "\n- hint: no fields. Only when the candidate asks for one; it costs points.";
+    private static final String HINT =
+            "\n- hint: no fields. Only when the candidate asks for one; it counts against them.";
 
     private static final String DESIGN = """
             Actions:
@@ -53,7 +54,8 @@ record RoundBriefer(MockContext mocks, DesignRooms designs, UserContext user, Ro
             - note: api, data. The candidate's API, or their tables and keys, in their own words.
             - predict: the fields that the deep dive lists. This runs its simulation.
             - next_dive: no fields.
-            Save a drawing with `run`. You may turn the candidate's description into YAML, but add nothing to it.""";
+            Save a drawing with `run`. You may turn the candidate's description into YAML, but add nothing to it.
+            After a submission, the interviewer says the design back. Pass the candidate's answer to `say`.""";
 
     RoundBriefing briefing() {
         Optional<RoundExerciseState> current = !round.ended() ? round.current() : Optional.empty();

@@ -75,7 +75,7 @@ public record HeardView(List<Row> rows, int upTo) {
                             entry, bound(entry), frozen ? "Frozen, because you've seen the result." : "", !frozen)));
             latest(observations.about(about).filter(each -> each.seq() > accepted))
                     .ifPresent(entry ->
-                            rows.add(row(entry, bound(entry), "This only counts if you submit better code.", false)));
+                            rows.add(row(entry, bound(entry), "You said this after you saw the result.", false)));
         }
         mock.problem(item)
                 .ifPresent(problem ->

@@ -22,7 +22,6 @@ import onsite.app.platform.text.DisplaySanitizer;
 import onsite.exercise.Language;
 import onsite.exercise.interview.RoundOutline;
 import onsite.exercise.interview.RoundType;
-import onsite.exercise.interview.Rubric;
 
 /// The services that all users share in mock interviews.
 ///
@@ -81,10 +80,6 @@ public record MockContext(
                 .map(round.plan()::fit)
                 .map(RoundOutline::stages)
                 .orElse(List.of());
-    }
-
-    public Optional<Rubric> rubric(RoundState round) {
-        return Optional.ofNullable(app.interview().rubrics().get(round.plan().type()));
     }
 
     /// Runs an action on a submission's verdict, and again once it's explained.

@@ -1,24 +1,17 @@
 package onsite.app.interview.mock;
 
 import io.javalin.http.Context;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import onsite.app.platform.refusal.Refusals;
-import onsite.app.platform.rounds.MockEvent;
 import onsite.app.platform.rounds.RoundExerciseState;
-import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.web.FormParams;
 import onsite.exercise.Bound;
 import onsite.exercise.BoundExpression;
 import onsite.exercise.ComplexityClass;
 import onsite.exercise.Language;
 import onsite.exercise.Submission;
-import onsite.exercise.interview.Grade;
-import onsite.exercise.interview.Rubric;
-import onsite.exercise.interview.Rubric.Criterion;
 import onsite.exercise.text.HumanFormat;
 import onsite.interviewer.ComplexityClaim;
 import onsite.interviewer.ComplexityGoal;
@@ -28,7 +21,6 @@ import org.jspecify.annotations.Nullable;
 /// Reads and validates the fields of mock interview forms.
 public final class MockFormFields {
     static final int TEXT_MAX = 20_000;
-    static final String GRADE = "grade.";
 
     private MockFormFields() {}
 
@@ -113,35 +105,5 @@ public final class MockFormFields {
         } catch (IllegalArgumentException e) {
             throw Refusals.invalid("Invalid code", HumanFormat.capitalize(String.valueOf(e.getMessage())) + ".");
         }
-    }
-
-    /// The grades and comment of a loop's interviewer, or of a friend.
-    public static MockEvent interviewerGrades(Context context, MockContext mocks, RoundState round) {
-        if (round.plan().isAssessment()) {
-            throw Refusals.conflict("No grades", "Only its tests score an online assessment.");
-        }
-        if (!round.ended()) {
-            throw Refusals.conflict("Not now", "You can grade a round when it's over.");
-        }
-        return new MockEvent.Graded(
-                grades(context, mocks, round), MockEvent.Graded.INTERVIEWER, Optional.of(text(context, "remark")));
-    }
-
-    /// One grade for each criterion of the round's rubric.
-    public static Map<String, Grade> grades(Context context, MockContext mocks, RoundState round) {
-        String type = round.plan().type().id();
-        Rubric rubric = mocks.rubric(round)
-                .orElseThrow(() -> Refusals.conflict(
-                        "No rubric",
-                        "The content folder has no grading criteria for this type of round: " + type + "."));
-        Map<String, Grade> grades = new LinkedHashMap<>();
-        for (Criterion criterion : rubric.criteria()) {
-            grades.put(
-                    criterion.id(),
-                    Grade.of(text(context, GRADE + criterion.id()))
-                            .orElseThrow(() -> Refusals.invalid(
-                                    "A grade is missing", "Choose a grade for " + criterion.name() + ".")));
-        }
-        return grades;
     }
 }

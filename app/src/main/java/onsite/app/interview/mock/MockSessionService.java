@@ -1,7 +1,6 @@
 package onsite.app.interview.mock;
 
 import java.time.Clock;
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +27,6 @@ import onsite.coach.mock.CodingEvidence.Attempt;
 import onsite.coach.mock.MockLoop;
 import onsite.coach.mock.RoundResult;
 import onsite.exercise.interview.RoundType;
-import onsite.rubrics.Reading;
 
 /// Starts, updates and loads one user's mock rounds and loops. Thread-safe.
 ///
@@ -157,14 +155,6 @@ public record MockSessionService(
     /// A round's result; for a running round, as if it ended now.
     public RoundResult result(RoundState round) {
         return results().of(round);
-    }
-
-    /// How long the candidate can still undo the end of a round. Once its reading has begun, they can't, because no
-    /// reader would see what they add.
-    public Duration undoEndWithin(RoundState round) {
-        return scores().reading(round).filter(Reading::hasBegun).isPresent()
-                ? Duration.ZERO
-                : round.undoEndWithin(clock.instant());
     }
 
     /// The latest accepted submission.

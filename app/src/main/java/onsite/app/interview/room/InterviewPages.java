@@ -9,10 +9,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import onsite.app.interview.advice.AdviceService;
 import onsite.app.interview.debrief.AssessmentDebrief;
 import onsite.app.interview.debrief.DebriefPage;
-import onsite.app.interview.debrief.RoundDebrief;
+import onsite.app.interview.debrief.RoundDebriefs;
 import onsite.app.interview.friend.RoundInviteLinkStore;
 import onsite.app.interview.friend.RoundWithFriend;
 import onsite.app.interview.loops.MockPages;
@@ -35,7 +34,7 @@ import onsite.exercise.interview.RoundOutline;
 import onsite.exercise.interview.RoundType;
 
 /// Routes for a single mock interview: its start page, and the page on which a round runs.
-public record InterviewPages(MockContext mocks, AdviceService advice) implements Routes {
+public record InterviewPages(MockContext mocks, RoundDebriefs debriefs) implements Routes {
     /// How long the debrief waits for complexity measurements. After that, it warns that its result may change.
     private static final Duration MEASURING_MAX = Duration.ofSeconds(15);
 
@@ -138,18 +137,13 @@ public record InterviewPages(MockContext mocks, AdviceService advice) implements
             show(context, "room/session", view.title(), view);
         } else if (round.plan().isAssessment()) {
             awaitVerdicts(round);
-            show(context, "debrief/assessment", "Debrief", AssessmentDebrief.of(mock, round));
-        } else if (!round.isRevealed()) {
-            show(
-                    context,
-                    "debrief/guess",
-                    "Your guess",
-                    RoundDebrief.of(mock, round).guess());
+            show(context, "debrief/assessment", "Debrief", AssessmentDebrief.of(mock, round, debriefs));
+
         } else {
             round.items().stream()
                     .flatMap(item -> item.submissions().stream())
                     .forEach(sent -> mocks.app().submissions().awaitExplanation(sent.id(), MEASURING_MAX));
-            show(context, "debrief/debrief", "Debrief", DebriefPage.of(mock, round, advice));
+            show(context, "debrief/debrief", "Debrief", DebriefPage.of(mock, round, debriefs));
         }
     }
 

@@ -4,7 +4,6 @@ import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import io.javalin.http.Handler;
 import io.javalin.http.HttpStatus;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.BiFunction;
@@ -22,7 +21,6 @@ import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.web.RepeatedForms;
 import onsite.app.platform.web.Routes;
 import onsite.exercise.Problem;
-import onsite.exercise.interview.Grade;
 
 /// Routes for the candidate's actions in a round, other than running code. Each is a form that works without
 /// JavaScript, and appends an event.
@@ -45,8 +43,6 @@ public record RoundActionRoutes(MockContext mocks) implements Routes {
         routes.post(
                 PATH + "extra",
                 RepeatedForms.once(onRound((context, round) -> new ExtraProblem(mocks.user(context), round).draw())));
-        routes.post(PATH + "predict", onRound(this::predict));
-        routes.post(PATH + "grade", onRound(this::grade));
     }
 
     private Handler onItem(Function<RoundExerciseRequest, MockEvent> event) {
@@ -62,7 +58,7 @@ public record RoundActionRoutes(MockContext mocks) implements Routes {
         };
     }
 
-    /// After the end, this only stores a resume that undoes it.
+    /// After the end, this stores nothing.
     private Handler onClock(MockEvent event) {
         return onRound((context, round) -> {
             if (round.plan().isAssessment()) {
@@ -72,9 +68,8 @@ public record RoundActionRoutes(MockContext mocks) implements Routes {
                 new AssessmentCloser(mocks.user(context)).close(round.id());
                 return Optional.empty();
             }
-            boolean undone = event instanceof MockEvent.Resumed
-                    && !mocks.user(context).sessions().undoEndWithin(round).isZero();
-            return !round.ended() || undone ? Optional.of(event) : Optional.empty();
+
+            return round.ended() ? Optional.empty() : Optional.of(event);
         });
     }
 
@@ -128,22 +123,5 @@ public record RoundActionRoutes(MockContext mocks) implements Routes {
                     "Go through your code on this input, and write down your variables at each step.");
         }
         return new MockEvent.Test(request.index(), input, expected, trace);
-    }
-
-    private Optional<MockEvent> predict(Context context, RoundState round) {
-        if (!round.ended() || round.guess().isPresent()) {
-            throw Refusals.conflict("Not now", "You can guess only once, after the round.");
-        }
-        Grade guess = Grade.of(MockFormFields.text(context, "guess"))
-                .orElseThrow(() -> Refusals.invalid("No guess", "Choose one of the votes on the page."));
-        return Optional.of(new MockEvent.Predicted(OptionalInt.empty(), Optional.of(guess), Map.of()));
-    }
-
-    private Optional<MockEvent> grade(Context context, RoundState round) {
-        if (!round.ended() || !round.isRevealed()) {
-            throw Refusals.conflict("Not now", "Guess how it went first.");
-        }
-        return Optional.of(
-                new MockEvent.Graded(MockFormFields.grades(context, mocks, round), "self", Optional.empty()));
     }
 }

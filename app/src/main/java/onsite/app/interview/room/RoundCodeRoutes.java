@@ -172,7 +172,7 @@ public record RoundCodeRoutes(MockContext mocks) implements Routes {
     /// The inputs that the candidate went through by hand, with proposals that they may still confirm.
     private static List<String> tracedInputs(RoundExerciseState item) {
         if (!item.plan().traced() && !item.submissions().isEmpty()) {
-            return List.of(); // only a test before the first submission earns a point
+            return List.of();
         }
         Stream<String> tests = item.tests().stream()
                 .filter(test -> item.plan().traced() || !test.trace().isEmpty())

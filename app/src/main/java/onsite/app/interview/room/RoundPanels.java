@@ -3,12 +3,12 @@ package onsite.app.interview.room;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import onsite.app.interview.advice.AdviceService;
 import onsite.app.interview.debrief.RoundDebrief;
+import onsite.app.interview.debrief.RoundDebriefs;
 import onsite.app.interview.mock.MockContext;
 import onsite.app.interview.mock.MockUserContext;
-import onsite.app.platform.context.AdviceParts;
 import onsite.app.platform.context.AppContext;
+import onsite.app.platform.context.DebriefParts;
 import onsite.app.platform.context.RoundPanel;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.rounds.RoundState;
@@ -17,7 +17,7 @@ import onsite.app.platform.web.Html;
 import onsite.exercise.ExerciseId;
 
 /// Renders the interviewer for the pages of exercises.
-public record RoundPanels(Function<AppContext, MockContext> mocks, Function<AppContext, AdviceService> advice)
+public record RoundPanels(Function<AppContext, MockContext> mocks, Function<AppContext, RoundDebriefs> debriefs)
         implements RoundPanel.Source {
     @Override
     public Optional<RoundPanel> find(AppContext app, UserContext user, String round, ExerciseId exercise) {
@@ -44,9 +44,10 @@ public record RoundPanels(Function<AppContext, MockContext> mocks, Function<AppC
     }
 
     @Override
-    public Optional<AdviceParts> advice(AppContext app, UserContext user, String round) {
+    public Optional<DebriefParts> debrief(AppContext app, UserContext user, String round) {
         return state(app, user, round)
-                .flatMap(state -> advice.apply(app).open(mocks.apply(app).user(user), state));
+                .filter(state -> state.ended() && state.items().size() == 1)
+                .map(state -> debriefs.apply(app).open(mocks.apply(app).user(user), state));
     }
 
     private Optional<RoundState> state(AppContext app, UserContext user, String round) {

@@ -2,22 +2,8 @@
 <dialog id="ending" aria-labelledby="ending-title">
   <h2 id="ending-title">End the round?</h2>
   <div id="ending-limit">
-    @for(var item : view.round().gradedItems())
-    !{var heard = view.notes().get(item.index());}
-    @if(!heard.proposals().isEmpty())
-    <form method="post" action="${view.address()}/confirm" class="notice warn stack" data-parts="ending-limit heard">
-      !{String question = view.round().gradedItems().size() > 1 ? " on question " + (item.index() + 1) : "";}
-      <p>These notes${question} earn no points until you confirm them:</p>
-      <ul class="plain-list">
-        @for(var row : heard.proposals())<li>${row.heading()} <q>${row.quote()}</q></li>@endfor
-      </ul>
-      <input type="hidden" name="item" value="${item.index()}">
-      <div class="row"><button name="upTo" value="${heard.upTo()}">Confirm the notes${question}</button></div>
-    </form>
-    @endif
-    @endfor
   @if(view.owesAnswer())
-  <p class="notice warn">The interviewer is waiting for your answer. If you end now, that question counts as unanswered.</p>
+  <p class="notice warn">The interviewer is waiting for your answer. If you end now, that question stays unanswered.</p>
   @endif
   @if(view.unsubmitted())
   <p class="notice warn">Your latest code has no verdict yet. It only counts if you submit it.</p>
@@ -27,7 +13,7 @@
     @elseif(view.unseen().isPresent())
   <p class="notice warn">The interviewer has another question for you. If you end now, it stays unanswered.</p>
   @elseif(view.counts())
-  <p>You can undo this for one minute.</p>
+  <p>You can't reopen it afterward.</p>
   @else
   <p class="notice warn">If you end it now, this round gets no grade, because there isn't enough to grade yet.
     @if(!view.round().plan().picked())

@@ -14,14 +14,13 @@
         <form method="post" action="/interview/${view.slug()}"><button class="primary big">Start the round</button></form>
         @if(!view.slug().startsWith(onsite.exercise.ExerciseId.PASTED_PREFIX))<a class="or" href="/together?problem=${view.slug()}">With a friend</a>@endif
 <a class="or" href="/problems/${view.slug()}">Back to the problem</a>`)
-  <aside aria-labelledby="points">
-    <h2 id="points">What earns points</h2>
+  <aside aria-labelledby="looked-for">
+    <h2 id="looked-for">What interviewers look for</h2>
     <ul class="shortcuts">
-      <li>Accepted code<span>4</span></li>
-      <li>The best complexity<span>4</span></li>
-      <li>Finishing in time<span>4</span></li>
-      <li>No hints, right the first time<span>4</span></li>
-      <li>A question, a plan, a test<span>4</span></li>
+      <li>Questions before you start</li>
+      <li>A plan, and what it costs</li>
+      <li>Code that's right, fast and readable</li>
+      <li>Tests of your own</li>
     </ul>
     @template.interview.mock.models(chrome = chrome)
     <p class="hint-line">This is practice. For a round that counts toward readiness, <a href="/mocks">let Onsite pick the problem</a>.</p>

@@ -12,7 +12,7 @@
   @if(box.hasHintsLeft())
   <form method="post" action="${view.address()}/hint" data-parts="talk-log clarify">
     <input type="hidden" name="item" value="${view.round().item()}">
-    <button class="small" title="Hints cost points">${Icons.of("lightbulb")}Get a hint</button>
+    <button class="small" title="A hint rules out a strong yes">${Icons.of("lightbulb")}Get a hint</button>
   </form>
   @endif
   @if(!box.suggestions().isEmpty())

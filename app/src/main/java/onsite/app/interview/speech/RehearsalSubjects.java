@@ -1,6 +1,5 @@
 package onsite.app.interview.speech;
 
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import onsite.app.platform.answers.QuestionAnswers;
@@ -12,12 +11,9 @@ import onsite.app.platform.context.UserContext;
 import onsite.app.platform.rounds.Transcript;
 import onsite.app.platform.rounds.TranscriptStore;
 import onsite.exercise.ExerciseId;
-import onsite.exercise.interview.Question;
 import onsite.localmodels.speech.Utterance;
-import onsite.rubrics.Answer;
-import onsite.rubrics.Exchange;
 
-/// Offers the transcript of a rehearsed story or question to a reader. Each try has its own reading, under an id such
+/// Offers the transcript of a rehearsed story or question to a reader. Each try has its own debrief, under an id such
 /// as `question:led-a-project:1798761600000`.
 public record RehearsalSubjects(AppContext app) implements SubjectSource {
     private static final String KIND = "rehearsal";
@@ -50,18 +46,14 @@ public record RehearsalSubjects(AppContext app) implements SubjectSource {
         }
         return RecordedSessionLoader.exercise(subject)
                 .flatMap(id -> id.is(ExerciseId.QUESTION)
-                        ? loader.question(id).map(this::answer)
-                        : loader.story(id).map(story -> StoryAnswers.of(app.interview(), story, "")))
-                .map(answer -> new Subject(
+                        ? loader.question(id)
+                                .map(question -> QuestionAnswers.round(app.interview(), question, said, user.level()))
+                        : loader.story(id).map(story -> StoryAnswers.round(app.interview(), story, said, user.level())))
+                .map(round -> new Subject(
                         key(subject, told),
                         loader.name(subject),
                         TranscriptPages.address(subject, "", told),
-                        user.level(),
-                        List.of(answer.withSpoken(said)),
+                        round,
                         false));
-    }
-
-    private Answer answer(Question question) {
-        return QuestionAnswers.of(app.interview(), question, List.of(new Exchange(question.asks(), "")));
     }
 }

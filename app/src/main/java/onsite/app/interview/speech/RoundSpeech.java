@@ -1,9 +1,6 @@
 package onsite.app.interview.speech;
 
 import java.util.List;
-import java.util.Optional;
-import onsite.app.platform.answers.Subject;
-import onsite.app.platform.answers.SubjectSource;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.rounds.RoundExerciseState;
@@ -24,20 +21,8 @@ public record RoundSpeech(AppContext app, AudioBuffers recordings) {
         return AlignedTranscript.of(session, transcripts).text(session.parts().get(item.index()));
     }
 
-    /// Marks each round whose recording is still being transcribed, so that nobody reads it without those words.
-    public SubjectSource awaitedBy(SubjectSource rounds) {
-        return new SubjectSource() {
-            @Override
-            public String kind() {
-                return rounds.kind();
-            }
-
-            @Override
-            public Optional<Subject> find(UserContext user, String id) {
-                // Check this first, so that a transcript that is stored meanwhile isn't missed.
-                boolean transcribing = recordings.progress(user.person(), id).isPresent();
-                return rounds.find(user, id).map(subject -> transcribing ? subject.whileTranscribing() : subject);
-            }
-        };
+    /// Nobody should read a round without its last words.
+    public boolean isTranscribing(UserContext user, RoundState round) {
+        return recordings.progress(user.person(), round.id().text()).isPresent();
     }
 }

@@ -13,7 +13,7 @@ import java.util.Set;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.refusal.Refusals;
-import onsite.app.platform.rounds.ReadingStore;
+import onsite.app.platform.rounds.DebriefStore;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.rounds.Transcript;
 import onsite.app.platform.rounds.TranscriptStore;
@@ -97,7 +97,7 @@ record TranscriptPages(AppContext app, AudioBuffers recordings) implements Route
         journal.inTransaction(() -> {
             for (Transcript each : chosen(context, stored(user, subject))) {
                 new TranscriptStore(journal).delete(subject, each.began(), app.now());
-                new ReadingStore(journal).eraseSpoken(round.orElse(RehearsalSubjects.key(subject, each)), app.now());
+                new DebriefStore(journal).eraseText(round.orElse(RehearsalSubjects.key(subject, each)), app.now());
             }
         });
         app.store().finishErasures();

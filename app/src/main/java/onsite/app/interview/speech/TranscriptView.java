@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import onsite.app.platform.rounds.ReadingView;
+import onsite.app.platform.rounds.FeedbackLink;
 import onsite.app.platform.web.FormattedTime;
 import onsite.localmodels.speech.TimeRange;
 import onsite.localmodels.speech.Utterance;
@@ -28,7 +28,7 @@ public record TranscriptView(
         Optional<Integer> progress,
         String trouble,
         Optional<Report> report,
-        Optional<ReadingView> words,
+        Optional<FeedbackLink> words,
         List<Link> others) {
     private static final long GAP_MIN = 10_000;
     private static final long PARAGRAPH_PAUSE = 2_500;

@@ -18,7 +18,7 @@
     @if(view.words().isPresent())
     <section aria-labelledby="read">
       <div class="list-head"><h2 id="read">${view.words().get().result().isEmpty() ? "Not graded yet" : view.words().get().result()}</h2></div>
-      @template.platform.rounds.findings(view = view.words().get())
+      @template.platform.rounds.feedback(view = view.words().get())
     </section>
     @endif
     @if(!report.findings().isEmpty())

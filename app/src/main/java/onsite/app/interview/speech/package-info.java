@@ -9,10 +9,10 @@
 ///
 /// A [RecordedSession] is the recorded round or rehearsal, with its timeline and events. [AlignedTranscript] aligns
 /// transcripts with that timeline. It, [StorySpeechAnalyzer] and [SilenceDetector] derive [SpeechFeedback]s on demand,
-/// from times alone. They never change points or a grade.
+/// from times alone. They never change a grade.
 ///
-/// Only a reader judges the words: [RoundSpeech] adds them to a round's answers, and [RehearsalSubjects] offers those
-/// of a rehearsal. Deleting a transcript erases its copy in the reading, too.
+/// Only a reader judges the words: [RoundSpeech] adds them to a round's lines, and [RehearsalSubjects] offers those
+/// of a rehearsal. Deleting a transcript erases the text of its debrief, too.
 ///
 /// Other features only include a template: `bar.jte` in a room, and `slot.jte` in a debrief or below a rehearsal. Their
 /// scripts fetch the rest.

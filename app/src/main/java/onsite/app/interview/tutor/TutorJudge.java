@@ -26,7 +26,7 @@ import onsite.runner.language.LanguageRegistry;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Runs code for the tutor. Nothing is stored, and nothing counts as a submission. Thread-safe.
+/// Runs code for the tutor and the coach. Nothing is stored, and nothing counts as a submission. Thread-safe.
 public final class TutorJudge {
     private static final Logger log = LoggerFactory.getLogger(TutorJudge.class);
     private static final Duration PATIENCE = Duration.ofMinutes(2);
@@ -58,7 +58,7 @@ public final class TutorJudge {
     }
 
     /// Empty if it can't be judged.
-    Optional<Judgement> verdict(PersonId person, Submission code, TestScope scope) {
+    public Optional<Judgement> verdict(PersonId person, Submission code, TestScope scope) {
         return inTurn(person, () -> {
                     var grader = new PauseRetryingGrader(
                             VerdictOnlyGrader.onAllTests(submissions.grader(person, code.exercise())),

@@ -1,17 +1,18 @@
 package onsite.app.platform.answers;
 
-import java.util.List;
-import java.util.Map;
+import java.util.StringJoiner;
 import onsite.career.story.Story;
+import onsite.catalog.interview.Bar;
 import onsite.catalog.interview.InterviewContent;
+import onsite.debrief.Measured;
+import onsite.debrief.Round;
+import onsite.exercise.interview.Level;
 import onsite.exercise.interview.Question;
 import onsite.exercise.interview.RoundType;
-import onsite.rubrics.Answer;
 import onsite.rubrics.AnswerType;
-import onsite.rubrics.Exchange;
 import onsite.rubrics.Rubrics;
 
-/// Chooses the rubric and the notes for a question of the question bank.
+/// Describes, for the interviewer and for a reader, a question of the question bank.
 public final class QuestionAnswers {
     private QuestionAnswers() {}
 
@@ -21,19 +22,32 @@ public final class QuestionAnswers {
                 : question.round() == RoundType.PROJECT ? AnswerType.PROJECT : AnswerType.ANSWER;
     }
 
-    public static Answer of(InterviewContent content, Question question, List<Exchange> conversation) {
-        AnswerType type = type(question);
-        Map<String, String> notes = switch (type) {
-            case STORY ->
-                Map.of(
-                        "principle",
-                        question.isPasted()
-                                ? "did something specific of the kind that the question asks for"
-                                : Rubrics.principle(
-                                        question.theme(), content.questions().theme(question)));
-            case ANSWER -> Map.of("sound", String.join(" ", question.touches()));
-            default -> Map.of();
-        };
-        return new Answer(type, question.name(), question.code().orElse(""), notes, conversation);
+    /// The interviewer's notes on it, for a reader; may be empty.
+    public static String task(InterviewContent content, Question question) {
+        var text = new StringJoiner("\n\n");
+        question.code().ifPresent(text::add);
+        if (Story.isAskedFor(question) && !question.isPasted()) {
+            text.add("The interviewer wants to hear that the candidate "
+                    + Rubrics.principle(question.theme(), content.questions().theme(question)) + ".");
+        }
+        if (!Story.isAskedFor(question) && Bar.of(question.round(), true) == Bar.BEHAVIORAL) {
+            text.add(
+                    "This question asks for an opinion or a motive, not for a story. The bar's demands on a story don't apply: a yes is a direct, honest answer with specific reasons.");
+        }
+        if (!question.touches().isEmpty()) {
+            text.add("A strong answer usually covers this, though not every good one does: "
+                    + String.join(" ", question.touches()));
+        }
+        return text.toString();
+    }
+
+    /// For an answer outside a mock round.
+    public static Round round(InterviewContent content, Question question, String answer, Level level) {
+        return new Round(
+                level,
+                content.bar(Bar.of(question.round(), true)),
+                task(content, question),
+                new Exchanges().add(question.asks(), answer).timeline(),
+                Measured.NOTHING);
     }
 }

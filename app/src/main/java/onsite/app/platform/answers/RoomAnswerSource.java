@@ -4,24 +4,21 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import onsite.app.platform.context.UserContext;
-import onsite.app.platform.rounds.ExerciseRecord;
 import onsite.app.platform.rounds.RoundExerciseState;
+import onsite.debrief.Timeline;
+import onsite.debrief.Tool;
 import onsite.exercise.interview.Level;
-import onsite.rubrics.Answer;
 
-/// Collects the answers of an interview that ran on its own page, for the reading of its mock round.
+/// Tells a mock round's debrief about an interview that ran on its own page.
 public interface RoomAnswerSource {
-    /// @return empty if the item is of another type, or has no words
-    List<Answer> answers(UserContext user, RoundExerciseState item);
 
-    /// The notes that count, which the candidate confirms with an app's transcript.
-    List<Subject.Heard> heard(UserContext user, RoundExerciseState item);
-
-    /// The level that the interview was held at, which its answers are read for; empty for an item of another type.
-    Optional<Level> level(UserContext user, RoundExerciseState item);
+    /// @param task the question, with what a reader needs to know about it
+    /// @param level that it was held at, which may differ from the candidate's target
+    /// @param tools for the coach
+    record Interview(String task, Level level, Timeline timeline, List<Tool> tools) {}
 
     /// Empty if the item is of another type, or its interview isn't over.
-    Optional<ExerciseRecord> record(UserContext user, RoundExerciseState item);
+    Optional<Interview> record(UserContext user, RoundExerciseState item);
 
     /// Starts a copy of the interview as it was just before a moment.
     ///

@@ -1,72 +1,47 @@
 package onsite.app.platform.answers;
 
-import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
-import onsite.app.platform.rounds.ReadingStore;
-import onsite.app.platform.rounds.ReadingView;
+import onsite.app.platform.rounds.DebriefStore;
+import onsite.app.platform.rounds.FeedbackLink;
 import onsite.app.platform.store.Journal;
-import onsite.exercise.interview.Level;
-import onsite.rubrics.Answer;
-import onsite.rubrics.Reading;
+import onsite.debrief.Debrief;
+import onsite.debrief.Round;
 
-/// Answers that get one vote together.
+/// A round, a story or another text that gets one grade and one debrief.
 ///
-/// @param key `KIND/ID`, which its reading is stored under
-/// @param address of the page that shows the reading
-/// @param answers not empty
-/// @param editable whether the candidate can still change the answers, which discards their reading. Otherwise, the
-///     first reading that counts is final
-/// @param transcribing whether the answers still lack a transcript that's being made
-/// @param heard what the interviewer noted, which the candidate confirms with an app's transcript
-/// @param advisedAt when the candidate first saw advice about the answers, after which no follow-up question is fair
-public record Subject(
-        String key,
-        String title,
-        String address,
-        Level level,
-        List<Answer> answers,
-        boolean editable,
-        boolean transcribing,
-        List<Heard> heard,
-        Optional<Instant> advisedAt) {
-    /// @param note such as `Time: O(n)`
-    /// @param quote may be empty
-    public record Heard(String note, String quote) {}
+/// @param key `KIND/ID`, which its debrief is stored under
+/// @param address of its own page
+/// @param editable whether the candidate can still change their words, which discards the debrief. Otherwise, the
+///     first grade that counts is final
+/// @param waiting why nobody can read it yet, as a sentence; empty if they can
+public record Subject(String key, String title, String address, Round round, boolean editable, String waiting) {
 
-    public Subject {
-        answers = List.copyOf(answers);
-        heard = List.copyOf(heard);
+    public Subject(String key, String title, String address, Round round, boolean editable) {
+        this(key, title, address, round, editable, "");
     }
 
-    public Subject(String key, String title, String address, Level level, List<Answer> answers, boolean editable) {
-        this(key, title, address, level, answers, editable, false, List.of(), Optional.empty());
+    public Subject waitingFor(String reason) {
+        return new Subject(key, title, address, round, editable, reason);
     }
 
-    public Subject whileTranscribing() {
-        return new Subject(key, title, address, level, answers, editable, true, heard, advisedAt);
+    /// The first part of its key.
+    public String kind() {
+        return key.substring(0, key.indexOf('/'));
     }
 
-    public Subject withHeard(List<Heard> notes) {
-        return new Subject(key, title, address, level, answers, editable, transcribing, notes, advisedAt);
+    public String id() {
+        return key.substring(key.indexOf('/') + 1);
     }
 
-    public Subject advised(Optional<Instant> at) {
-        return new Subject(key, title, address, level, answers, editable, transcribing, heard, at);
-    }
-
-    /// Its current reading, which is new if nothing usable is stored.
-    public Reading reading(Journal journal) {
-        Reading reading = new ReadingStore(journal)
+    /// Empty if it has none, or only one of earlier words. One for another level has no grade.
+    public Optional<Debrief> debrief(Journal journal) {
+        return new DebriefStore(journal)
                 .find(key)
-                .filter(stored -> stored.isAbout(answers) || (!editable && stored.hasBegun()))
-                .map(stored -> editable ? stored.at(level) : stored)
-                .orElseGet(() -> Reading.of(answers, level));
-        return advisedAt.map(reading::closed).orElse(reading);
+                .filter(stored -> !editable || stored.words().equals(round.digest()))
+                .map(stored -> editable && stored.role() != round.level() ? stored.forAnotherRole() : stored);
     }
 
-    /// For `rounds/findings.jte` on its own page.
-    public ReadingView view(Journal journal) {
-        return new ReadingView(key, Optional.of(reading(journal)));
+    public FeedbackLink view(Journal journal) {
+        return new FeedbackLink(key, debrief(journal));
     }
 }

@@ -1,7 +1,10 @@
 package onsite.app.platform.answers;
 
+import java.util.List;
 import java.util.Optional;
 import onsite.app.platform.context.UserContext;
+import onsite.debrief.DebriefRequest;
+import onsite.debrief.Tool;
 
 /// Finds one kind of [Subject].
 public interface SubjectSource {
@@ -10,4 +13,14 @@ public interface SubjectSource {
 
     /// @return empty if the person has no such subject, or if it has nothing to read yet
     Optional<Subject> find(UserContext user, String id);
+
+    /// The debriefs that a subject's own should remember, newest first.
+    default List<DebriefRequest.Earlier> earlier(UserContext user, String id) {
+        return List.of();
+    }
+
+    /// What the coach can run for a subject.
+    default List<Tool> tools(UserContext user, String id) {
+        return List.of();
+    }
 }

@@ -1,6 +1,6 @@
 /// The candidate's words, as any feature hands them to a reader: a [Subject], found through a [SubjectSource].
 ///
-/// `onsite.app.interview.reading` gets the reader. `slot.jte` and `bar.jte` mark where a page offers the microphone.
+/// `onsite.app.interview.feedback` gets its debrief. `slot.jte` and `bar.jte` mark where a page offers the microphone.
 @NullMarked
 package onsite.app.platform.answers;
 

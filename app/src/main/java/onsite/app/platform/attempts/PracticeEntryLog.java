@@ -54,6 +54,14 @@ public final class PracticeEntryLog {
         });
     }
 
+    /// Adds the attempts whose causes have no rating yet.
+    public void addUnrated(List<PracticeEntry> all) {
+        add(all.stream()
+                .filter(each ->
+                        judged(each.cause()).flatMap(PracticeEntry::rating).isEmpty())
+                .toList());
+    }
+
     public void add(PracticeEntry one) {
         add(List.of(one));
     }

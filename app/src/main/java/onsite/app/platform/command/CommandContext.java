@@ -275,8 +275,7 @@ public record CommandContext(
                 content.catalog(),
                 ExerciseStage::ids,
                 id -> Feature.timing(features(), id, content),
-                Feature.formats(features())::rule,
-                clock());
-        return new RoundResults(journal, scorer, content.interview().rubrics(), clock());
+                Feature.formats(features())::rule);
+        return new RoundResults(journal, scorer, clock());
     }
 }

@@ -8,13 +8,15 @@ import onsite.app.platform.context.Feature;
 import onsite.app.platform.rounds.RoundPlan;
 import onsite.app.platform.rounds.TimedStages;
 import onsite.app.platform.store.Store;
+import onsite.catalog.Diagnostics;
 import onsite.catalog.snapshot.LoadedContent;
+import onsite.codebase.squash.BugSquash;
+import onsite.codebase.squash.SquashCatalog;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.ExerciseInfo;
 import onsite.exercise.Problem;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.RoundType;
-import onsite.exercise.interview.Rubric;
 import onsite.interviewer.Brief;
 import onsite.migrations.Exercises;
 import onsite.systemdesign.DesignInterview;
@@ -25,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 final class ContentForMigrations implements Exercises {
     private final CommandContext context;
     private @Nullable LoadedContent content;
-    private @Nullable Map<ExerciseId, String> texts;
+    private @Nullable Map<ExerciseId, ExerciseInfo> exercises;
     private @Nullable DesignInterviewCatalog designs;
 
     ContentForMigrations(CommandContext context) {
@@ -50,23 +52,32 @@ final class ContentForMigrations implements Exercises {
     }
 
     @Override
-    public synchronized Optional<String> text(ExerciseId id) {
-        if (texts == null) {
-            // Old rounds only asked Onsite's own exercises, which an empty journal has, too.
-            try (Store empty = Store.temporary()) {
-                texts = Feature.exercises(context.features(), content(), empty.journal())
-                        .all()
-                        .collect(Collectors.toMap(ExerciseInfo::id, ExerciseInfo::text, (first, _) -> first));
-            }
-        }
-        return Optional.ofNullable(texts.get(id));
+    public Optional<String> text(ExerciseId id) {
+        return info(id).map(ExerciseInfo::text);
     }
 
     @Override
-    public Optional<Brief> brief(RoundType round, ExerciseId id) {
+    public Optional<String> name(ExerciseId id) {
+        return info(id).map(ExerciseInfo::name);
+    }
+
+    private synchronized Optional<ExerciseInfo> info(ExerciseId id) {
+        if (exercises == null) {
+            // Old rounds only asked Onsite's own exercises, which an empty journal has, too.
+            try (Store empty = Store.temporary()) {
+                exercises = Feature.exercises(context.features(), content(), empty.journal())
+                        .all()
+                        .collect(Collectors.toMap(ExerciseInfo::id, each -> each, (first, _) -> first));
+            }
+        }
+        return Optional.ofNullable(exercises.get(id));
+    }
+
+    @Override
+    public Optional<Brief> brief(RoundType round, ExerciseId id, int stage) {
         return Feature.formats(context.features())
                 .script(new RoundPlan.Item(round, id, 0))
-                .flatMap(script -> script.brief(id, 1, content()));
+                .flatMap(script -> script.brief(id, stage, content()));
     }
 
     @Override
@@ -85,7 +96,9 @@ final class ContentForMigrations implements Exercises {
     }
 
     @Override
-    public Optional<Rubric> rubric(RoundType round) {
-        return Optional.ofNullable(content().interview().rubrics().get(round));
+    public Map<String, String> starter(ExerciseId id) {
+        return SquashCatalog.read(content().root(), id.slug(), new Diagnostics())
+                .<Map<String, String>>map(BugSquash::starter)
+                .orElse(Map.of());
     }
 }

@@ -15,8 +15,8 @@ public record RoundPanel(String round, Html head, Html talk) {
         /// Empty unless the round is running, and its interviewer is discussing this exercise.
         Optional<RoundPanel> find(AppContext app, UserContext user, String round, ExerciseId exercise);
 
-        /// Opens the advice of a mock round for its debrief. Empty if there's no such round.
-        Optional<AdviceParts> advice(AppContext app, UserContext user, String round);
+        /// The debrief of a finished mock round that consists of this one exercise; otherwise empty.
+        Optional<DebriefParts> debrief(AppContext app, UserContext user, String round);
 
         /// Quotes the help that the interviewer gave, for a debrief; may be empty.
         Html help(AppContext app, UserContext user, String round);

@@ -10,9 +10,6 @@ import onsite.app.platform.practice.Recommendation;
 import onsite.app.platform.practice.SelfRatingService;
 import onsite.app.platform.problemlists.SubmissionProgress;
 import onsite.app.platform.registry.ExerciseRegistry;
-import onsite.app.platform.rounds.ReadingStore;
-import onsite.app.platform.rounds.ReadingView;
-import onsite.app.platform.rounds.RoundEntries;
 import onsite.app.platform.schedule.InterviewSchedule;
 import onsite.app.platform.schedule.StoredInterviewTarget;
 import onsite.app.platform.store.Journal;
@@ -103,26 +100,9 @@ public record UserContext(
                 .or(() -> target.map(there -> there.languages().first()));
     }
 
-    /// The reading of a finished round that may still ask follow-up questions about this exercise. Until it has, no
-    /// page shows a strong answer.
-    public Optional<ReadingView> pendingFollowUps(ExerciseId exercise) {
-        return lock.everyRound(exercise).stream()
-                .filter(round -> round.ended()
-                        && round.plan().binding()
-                        && round.interviewer().isEmpty())
-                .filter(round -> journal.entries(RoundEntries.ADVICE)
-                        .find(round.id().text())
-                        .isEmpty())
-                .filter(round -> exercise.is(ExerciseId.QUESTION)
-                        || round.items().stream().anyMatch(item -> item.result().isPresent()))
-                .map(round -> new ReadingView(round.subject(), new ReadingStore(journal).find(round.subject())))
-                .filter(ReadingView::hidesAnswers)
-                .findFirst();
-    }
-
-    /// Whether a round asks for this exercise now, or may still follow up on it.
+    /// Whether a round asks for this exercise now.
     public boolean withholdsAnswer(ExerciseId exercise) {
-        return lock.round(exercise).isPresent() || pendingFollowUps(exercise).isPresent();
+        return lock.round(exercise).isPresent();
     }
 
     /// Whether the exercise has had its rating today. Help after that is free,

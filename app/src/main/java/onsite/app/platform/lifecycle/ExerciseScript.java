@@ -29,7 +29,6 @@ import onsite.interviewer.Agenda;
 import onsite.interviewer.Brief;
 import onsite.interviewer.WorkCheck;
 import onsite.localmodels.questions.StatementSentenceAnswers;
-import onsite.rubrics.advice.Weakness;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -165,11 +164,6 @@ final class ExerciseScript<E> implements InterviewScript {
                 .map(TimedStages::noun)
                 .orElse("Stage");
         return noun.toLowerCase(Locale.ROOT) + " " + stage;
-    }
-
-    @Override
-    public List<Weakness> weaknesses(Submission work, Judgement judgement) {
-        return adapter.weaknesses(work, judgement);
     }
 
     @Override

@@ -9,7 +9,6 @@ import onsite.exercise.Judgement;
 import onsite.exercise.Language;
 import onsite.exercise.Submission;
 import onsite.interviewer.Agenda;
-import onsite.rubrics.advice.Weakness;
 
 /// The type-specific part of the interviewer's script. Texts are Markdown, and stages are 1-based.
 ///
@@ -39,11 +38,6 @@ public interface InterviewAdapter<E> {
     /// Shows a submission beside the solution of its stage, for the debrief.
     default Optional<ReportBlock.Figure> comparison(E exercise, int stage, Submission work) {
         return Optional.empty();
-    }
-
-    /// What the judge found to improve in code that passed.
-    default List<Weakness> weaknesses(Submission work, Judgement judgement) {
-        return List.of();
     }
 
     /// Asks about the judge's evidence without naming the fix; empty if there's none that fits a conversation.

@@ -9,7 +9,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import onsite.app.platform.store.PersonId;
 
-/// Runs requests to the model in Setup in the background, because its exam alone can take minutes. Thread-safe.
+/// Runs requests to the model in Setup in the background, because a reply can take minutes. Thread-safe.
 public final class BackgroundRequests {
 
     private static final Duration WAIT_MAX = Duration.ofSeconds(10);
@@ -70,11 +70,15 @@ public final class BackgroundRequests {
 
     /// Waits until the job is done, but only for a few seconds.
     public void await(Key key) {
+        await(key, WAIT_MAX);
+    }
+
+    public void await(Key key, Duration patience) {
         Job job = jobs.get(key);
         if (job != null) {
             job.error()
                     .copy()
-                    .completeOnTimeout("", WAIT_MAX.toMillis(), TimeUnit.MILLISECONDS)
+                    .completeOnTimeout("", patience.toMillis(), TimeUnit.MILLISECONDS)
                     .join();
         }
     }

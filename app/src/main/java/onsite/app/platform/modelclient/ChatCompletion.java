@@ -62,11 +62,13 @@ record ChatCompletion(String text, boolean cutOff, boolean filtered, TokenUsage 
     }
 
     private static ChatCompletion of(JsonNode choice, String finish, TokenUsage usage, Dialect.Server server) {
-        String text = THOUGHTS.matcher(text(choice.at("/message/content")))
-                .replaceAll("")
-                .strip();
+        String text = withoutThoughts(text(choice.at("/message/content"))).strip();
         return new ChatCompletion(
                 text, finish.matches("(?:model_)?length"), finish.equals("content_filter"), usage, server);
+    }
+
+    static String withoutThoughts(String content) {
+        return THOUGHTS.matcher(content).replaceAll("");
     }
 
     private static Dialect.Server server(JsonNode response) {
@@ -77,7 +79,7 @@ record ChatCompletion(String text, boolean cutOff, boolean filtered, TokenUsage 
     }
 
     /// @param content a string, or a list of typed parts
-    private static String text(JsonNode content) {
+    static String text(JsonNode content) {
         return content.isArray()
                 ? content.valueStream()
                         .filter(part -> part.path("type").asText().equals("text"))

@@ -4,12 +4,29 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
 import java.net.URI;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
 import onsite.app.platform.modelclient.LanguageModelClient.Message;
 import onsite.app.platform.text.Json;
 import onsite.rubrics.TurnRequest;
 
 /// One request for a reply, in a server's [Dialect].
-record ChatRequest(LlmEndpoint server, ModelLimits limits, List<Message> messages, ReplyFormat format) {
+///
+/// @param soFar gets the reply while it arrives; empty to have it sent in one piece
+record ChatRequest(
+        LlmEndpoint server,
+        ModelLimits limits,
+        List<Message> messages,
+        ReplyFormat format,
+        Optional<Consumer<String>> soFar) {
+
+    ChatRequest(LlmEndpoint server, ModelLimits limits, List<Message> messages, ReplyFormat format) {
+        this(server, limits, messages, format, Optional.empty());
+    }
+
+    boolean streams(Dialect dialect) {
+        return soFar.isPresent() && dialect.takesStream();
+    }
 
     URI address(Dialect dialect) {
         String base = server.address().toString();
@@ -21,7 +38,7 @@ record ChatRequest(LlmEndpoint server, ModelLimits limits, List<Message> message
 
     ObjectNode body(Dialect dialect) {
         ObjectNode body =
-                Json.MAPPER.createObjectNode().put("model", server.model()).put("stream", false);
+                Json.MAPPER.createObjectNode().put("model", server.model()).put("stream", streams(dialect));
         body.set("messages", Json.MAPPER.valueToTree(messages));
         return dialect.server() == Dialect.Server.OLLAMA ? forOllama(body, dialect) : forOpenAi(body, dialect);
     }
@@ -31,6 +48,9 @@ record ChatRequest(LlmEndpoint server, ModelLimits limits, List<Message> message
     }
 
     private ObjectNode forOpenAi(ObjectNode body, Dialect dialect) {
+        if (streams(dialect) && dialect.takesStreamOptions()) {
+            body.putObject("stream_options").put("include_usage", true);
+        }
         if (!dialect.tokenLimit().isEmpty()) {
             body.put(dialect.tokenLimit(), limits.tokensMax());
         }

@@ -6,15 +6,16 @@ import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import onsite.app.platform.text.Json;
-import onsite.rubrics.ServerReading;
+import onsite.rubrics.ChatModel;
 
 /// A client for OpenAI-compatible chat completions, and for Ollama's own API. Thread-safe.
 public final class LanguageModelClient {
 
-    /// The time limit in Setup is for one short remark, and a reading is much longer.
-    private static final int READING_PATIENCE_FACTOR = 8;
+    /// The time limit in Setup is for one short remark, and a debrief is much longer.
+    private static final int BACKGROUND_PATIENCE_FACTOR = 8;
 
     /// Enough to see that a reply begins. A small model may go on for minutes.
     private static final int TEST_TOKENS = 200;
@@ -71,16 +72,29 @@ public final class LanguageModelClient {
         return new LanguageModelClient(server, limits, known, other, lookup);
     }
 
-    /// This model as a reader, which gets more time and more retries.
-    public ServerReading<Unavailable> reader() {
-        return new ServerReading<>(inBackground(ReplyFormat.JSON));
+    /// For a long reply that nobody watches arrive. It gets more time and more retries.
+    public ChatModel<Unavailable> inBackground(ReplyFormat format) {
+        return conversation ->
+                reply(new ChatRequest(server, patientLimits(), inTurns(conversation), format), Retries.BACKGROUND);
     }
 
-    /// For a long reply that nobody watches arrive. It gets more time and more retries.
-    public ServerReading.Model<Unavailable> inBackground(ReplyFormat format) {
-        ModelLimits patient = limits.withPatience(limits.patience().multipliedBy(READING_PATIENCE_FACTOR));
-        return conversation ->
-                reply(new ChatRequest(server, patient, inTurns(conversation), format), Retries.BACKGROUND);
+    /// Asks for plain text, and reports it while it arrives. Blocks until the reply is complete, with the time
+    /// limit and the retries of [#inBackground].
+    ///
+    /// @param soFar gets the whole reply up to its last finished word, on this thread, and finally the result.
+    ///     The text can start over, such as when a closing tag shows that it was the model's thoughts
+    /// @return the whole reply, without the model's thoughts
+    public String stream(String request, Consumer<String> soFar) throws Unavailable {
+        Consumer<String> redacted = text -> soFar.accept(server.redact(text));
+        var streamed = new ChatRequest(
+                server, patientLimits(), inTurns(List.of(request)), ReplyFormat.TEXT, Optional.of(redacted));
+        String reply = reply(streamed, Retries.BACKGROUND);
+        soFar.accept(reply);
+        return reply;
+    }
+
+    private ModelLimits patientLimits() {
+        return limits.withPatience(limits.patience().multipliedBy(BACKGROUND_PATIENCE_FACTOR));
     }
 
     private static List<Message> inTurns(List<String> conversation) {
@@ -148,7 +162,7 @@ public final class LanguageModelClient {
             if (response.status() != 200) {
                 Dialect.Server kind = tried.server();
                 wasTooLong |= response.exceedsContext();
-                tried = tried.after(response, request.format())
+                tried = tried.after(response, request)
                         .orElseThrow(() -> new Unavailable(errors().explain(response, kind)));
                 continue;
             }
@@ -176,17 +190,29 @@ public final class LanguageModelClient {
     }
 
     private ProviderResponse post(ChatRequest request, Dialect tried, long deadline) throws Unavailable {
+        Optional<ChatStream> stream = request.soFar().map(ChatStream::new);
         try {
-            return ProviderHttp.send(
+            ProviderResponse response = ProviderHttp.send(
                     request.address(tried),
                     ProviderHttp.headers(server, "application/json"),
                     Json.MAPPER.writeValueAsBytes(request.body(tried)),
-                    deadline);
+                    deadline,
+                    line -> stream.isPresent() && stream.get().accept(line));
+            return stream.filter(ChatStream::hasBegun).isPresent() ? assemble(stream.get(), tried) : response;
         } catch (SocketTimeoutException e) {
             throw new Unavailable(server.model() + " took too long to reply.");
         } catch (IOException e) {
-            throw new Unavailable(errors().unreachable(e));
+            throw new Unavailable(
+                    stream.filter(ChatStream::hasBegun).isPresent() ? errors().brokeOff() : errors().unreachable(e));
         }
+    }
+
+    private ProviderResponse assemble(ChatStream stream, Dialect tried) throws Unavailable {
+        Optional<ProviderResponse> error = stream.lateError();
+        if (error.isPresent()) {
+            throw new Unavailable(errors().explain(error.get(), tried.server()));
+        }
+        return stream.response().orElseThrow(() -> new Unavailable(errors().brokeOff()));
     }
 
     private ProviderErrors errors() {

@@ -11,7 +11,7 @@ import onsite.app.platform.store.DatabaseState;
 import onsite.app.platform.store.PersonId;
 import onsite.app.platform.store.Store;
 
-/// Stores what Onsite knows about its language model: exam results, consents and usage. It never holds an address, a
+/// Stores what Onsite knows about its language model: check results, consents and usage. It never holds an address, a
 /// key or anybody's words. Uncached, so a change applies on every server at once.
 public record LanguageModelStore(Store store) {
 
@@ -112,7 +112,7 @@ public record LanguageModelStore(Store store) {
         return new TokenUsage(row.getLong(1), row.getLong(2), row.getLong(3), row.getLong(4));
     }
 
-    /// Exam results and settings, which apply to everybody.
+    /// Check results and settings, which apply to everybody.
     DatabaseState values() {
         return new DatabaseState(store);
     }

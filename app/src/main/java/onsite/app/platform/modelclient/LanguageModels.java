@@ -12,7 +12,7 @@ import onsite.app.platform.text.RecordJson;
 /// This server's language model: one person's own, or the one that a group shares. Thread-safe.
 public final class LanguageModels {
 
-    /// Enough for several rounds with their readings.
+    /// Enough for several rounds with their debriefs.
     private static final int USUAL_DAILY_LIMIT = 200;
 
     private static final String DAILY_LIMIT = "daily limit";
@@ -21,16 +21,14 @@ public final class LanguageModels {
     private final LanguageModelSettings settings;
     private final LanguageModelStore store;
     private final Clock clock;
-    private final ModelExams exams;
-    private final ExamRunner examRunner;
+    private final ModelChecks checks;
     private volatile String latestFailure = "";
 
     public LanguageModels(LanguageModelSettings settings, Store store, Clock clock) {
         this.settings = settings;
         this.store = new LanguageModelStore(store);
         this.clock = clock;
-        exams = new ModelExams(this.store, clock);
-        examRunner = new ExamRunner(exams);
+        checks = new ModelChecks(this.store, clock);
     }
 
     public LanguageModelSettings settings() {
@@ -46,12 +44,21 @@ public final class LanguageModels {
         return store;
     }
 
-    public ModelExams exams() {
-        return exams;
+    ModelChecks checks() {
+        return checks;
     }
 
-    public ExamRunner examRunner() {
-        return examRunner;
+    public CheckView check(LlmEndpoint server) {
+        return checks.view(server, needsYes(server));
+    }
+
+    /// Starts the check in the background, unless the model already has a result, or still [#needsYes].
+    public void checkIfNew() {
+        modelToCheck().ifPresent(checks::startIfNew);
+    }
+
+    Optional<LanguageModelClient> modelToCheck() {
+        return forHost().filter(model -> !needsYes(model.server()));
     }
 
     public ModelAccess of(PersonId person) {

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.Optional;
 import onsite.app.platform.modelclient.LanguageModelClient.Unavailable;
 import onsite.app.platform.store.PersonId;
+import onsite.catalog.file.Sha256Builder;
 import onsite.exercise.text.HumanFormat;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,11 +34,30 @@ public record ModelAccess(LanguageModels models, PersonId person) {
         return allowed().map(LanguageModelClient::server);
     }
 
-    public boolean hasPassed(ModelJob job) {
-        return server().filter(server -> models.exams().hasPassed(server, job)).isPresent();
+    /// Whether the model has passed the check, which lets it interview, take notes and grade. Never waits for one.
+    public boolean hasPassed() {
+        return server().filter(models.checks()::hasPassed).isPresent();
     }
 
-    /// For work that has no exam, because Onsite checks each reply itself.
+    /// Whether the model's grades count. Blocks while it takes the check. One person's model takes it now if it has no
+    /// result. A group's has to pass the administrator's, or members could retry until it gets lucky.
+    ///
+    /// @param model from [#client]; a check that starts here counts toward its subject
+    /// @throws Unavailable if one person's model didn't reply to the check
+    public boolean canGrade(LanguageModelClient model) throws Unavailable {
+        ModelChecks checks = models.checks();
+        if (!isShared()) {
+            checks.startIfNew(model);
+        }
+        String trouble = checks.await(model.server());
+        Optional<Boolean> result = checks.result(model.server());
+        if (result.isEmpty() && !isShared() && !trouble.isEmpty()) {
+            throw new Unavailable(trouble);
+        }
+        return result.orElse(false);
+    }
+
+    /// For work that needs no pass, such as advice, or replies that Onsite verifies itself.
     ///
     /// @param subject what its requests count toward, such as `round/ID`
     public Optional<LanguageModelClient> client(String subject) {
@@ -52,23 +72,25 @@ public record ModelAccess(LanguageModels models, PersonId person) {
     }
 
     public Optional<LanguageModelClient> interviewer(String subject) {
-        return hasPassed(ModelJob.TALKING) ? client(subject) : Optional.empty();
+        return hasPassed() ? client(subject) : Optional.empty();
     }
 
-    /// One person's model takes the exam with its first reading. A group's has to pass the administrator's, or members
-    /// could retry until it gets lucky.
-    public Optional<LanguageModelClient> reader(String subject) {
-        return !isShared() || hasPassed(ModelJob.GRADING) ? client(subject) : Optional.empty();
-    }
-
-    /// Since when the person's rounds go to the model without a click; empty unless they've agreed to that for its
-    /// server.
+    /// Since when the person's rounds and earlier debriefs go to the model without a click; empty unless they've agreed
+    /// to that for its server.
     public Optional<Instant> automaticSince() {
-        return server().flatMap(server -> models.store().feedbackConsent(person, server.serverDigest()));
+        return server().flatMap(server -> models.store().feedbackConsent(person, automaticKey(server)));
     }
 
     public void startAutomatic(LlmEndpoint server, Instant now) {
-        models.store().setFeedbackConsent(person, server.serverDigest(), now);
+        models.store().setFeedbackConsent(person, automaticKey(server), now);
+    }
+
+    /// Names what the consent covers, so that a yes to an older, narrower question doesn't count.
+    private static String automaticKey(LlmEndpoint server) {
+        return new Sha256Builder()
+                .add("rounds and earlier debriefs")
+                .add(server.consentAddress())
+                .hex();
     }
 
     public void stopAutomatic() {
@@ -77,23 +99,18 @@ public record ModelAccess(LanguageModels models, PersonId person) {
 
     /// Empty while the built-in interviewer talks.
     public Optional<String> interviewerName() {
-        return hasPassed(ModelJob.TALKING) ? server().map(LlmEndpoint::model) : Optional.empty();
+        return hasPassed() ? server().map(LlmEndpoint::model) : Optional.empty();
     }
 
     /// Why the built-in interviewer talks although the person has a model, as a sentence; otherwise empty.
     public Optional<String> whyBuiltIn() {
-        return server().filter(_ -> !hasPassed(ModelJob.TALKING))
-                .map(server -> "This is the built-in interviewer, because " + server.model()
-                        + " hasn't passed the exam for talking.");
+        return server().filter(_ -> !hasPassed())
+                .map(server ->
+                        "This is the built-in interviewer, because " + server.model() + " hasn't passed the check.");
     }
 
-    /// An interviewer that hasn't taken the exam for notes may still propose some.
     public Optional<LanguageModelClient> noteTaker(String subject) {
-        return client(subject)
-                .filter(model -> models.exams()
-                        .result(model.server(), ModelJob.NOTES)
-                        .map(ModelExams.Result::passed)
-                        .orElseGet(() -> hasPassed(ModelJob.TALKING)));
+        return interviewer(subject);
     }
 
     /// What to tell the person before a round.
@@ -110,9 +127,9 @@ public record ModelAccess(LanguageModels models, PersonId person) {
                     ? new ModelOffer.Consent(server.get(), answer.orElse(false), models.dailyLimit())
                     : new ModelOffer.None();
         }
-        Optional<ModelExams.Result> result = models.exams().result(server.get(), ModelJob.TALKING);
-        return result.filter(ModelExams.Result::passed).isEmpty() && answer.isEmpty()
-                ? new ModelOffer.Examine(server.get(), result.isPresent())
+        Optional<Boolean> result = models.checks().result(server.get());
+        return !result.orElse(false) && answer.isEmpty()
+                ? new ModelOffer.Check(server.get(), result.isPresent())
                 : new ModelOffer.None();
     }
 

@@ -8,8 +8,8 @@ public sealed interface ModelOffer {
     /// There's no model.
     record Connect() implements ModelOffer {}
 
-    /// The model has no pass for talking.
-    record Examine(LlmEndpoint server, boolean failed) implements ModelOffer {}
+    /// The model hasn't passed the check.
+    record Check(LlmEndpoint server, boolean failed) implements ModelOffer {}
 
     /// A member decides whether their words may go to the group's model.
     record Consent(LlmEndpoint server, boolean agrees, int dailyLimit) implements ModelOffer {}

@@ -50,11 +50,11 @@ public final class ModelTurns {
         }
         return request -> access.interviewer(subject)
                 .map(model -> ask(model, request.get()))
-                .map(decision -> access.hasPassed(ModelJob.NOTES) ? examined(decision) : decision)
+                .map(ModelTurns::withCountingNotes)
                 .orElse(TurnDecision.NONE);
     }
 
-    private static TurnDecision examined(TurnDecision decision) {
+    private static TurnDecision withCountingNotes(TurnDecision decision) {
         return new TurnDecision(decision.turn().map(Turn::asExamined), decision.model(), decision.failure());
     }
 

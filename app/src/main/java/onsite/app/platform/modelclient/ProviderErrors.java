@@ -75,6 +75,10 @@ record ProviderErrors(LlmEndpoint server) {
                 .orElse("Onsite got no reply from " + server.host() + ".");
     }
 
+    String brokeOff() {
+        return "The reply from " + server.host() + " broke off, so try again.";
+    }
+
     String contextTooSmall(Dialect.Server kind) {
         String start = "This request doesn't fit into the context of " + server.model() + ", so ";
         if (kind == Dialect.Server.OLLAMA) {

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import onsite.app.platform.outbound.OutboundHttp;
 
 /// Sends one HTTP request to a model's server. It never follows a redirect, so a key only goes to the address that was
@@ -21,12 +22,23 @@ final class ProviderHttp {
 
     private static final int RESPONSE_BYTES_MAX = 4 << 20;
 
+    /// A stream wraps each token in a few hundred bytes.
+    private static final int STREAM_BYTES_MAX = 64 << 20;
+
     private ProviderHttp() {}
 
     /// @param body empty for a GET
     /// @param deadline as in [System#nanoTime]
     /// @throws SocketTimeoutException at the deadline
     static ProviderResponse send(URI address, Map<String, String> headers, byte[] body, long deadline)
+            throws IOException {
+        return send(address, headers, body, deadline, _ -> false);
+    }
+
+    /// @param stream gets each line of a successful response as it arrives. The result's body only has the lines for
+    ///     which it returned false
+    static ProviderResponse send(
+            URI address, Map<String, String> headers, byte[] body, long deadline, Predicate<String> stream)
             throws IOException {
         HttpURLConnection connection = OutboundHttp.open(address, Duration.ofNanos(deadline - System.nanoTime()));
         try {
@@ -37,7 +49,7 @@ final class ProviderHttp {
                     out.write(body);
                 }
             }
-            return read(connection, deadline);
+            return read(connection, deadline, stream);
         } finally {
             connection.disconnect(); // hangs up, so that the server can stop computing
         }
@@ -51,25 +63,43 @@ final class ProviderHttp {
         return headers;
     }
 
-    private static ProviderResponse read(HttpURLConnection connection, long deadline) throws IOException {
+    private static ProviderResponse read(HttpURLConnection connection, long deadline, Predicate<String> stream)
+            throws IOException {
         int status = connection.getResponseCode();
+        Predicate<String> takes = status == 200 ? stream : _ -> false;
         var body = new ByteArrayOutputStream();
+        var line = new ByteArrayOutputStream();
+        long total = 0;
         try (InputStream in = status < 400
                 ? connection.getInputStream()
                 : Objects.requireNonNullElseGet(connection.getErrorStream(), InputStream::nullInputStream)) {
             var buffer = new byte[8192];
             // Some servers send spaces while the model works, so no single read times out.
             for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
-                body.write(buffer, 0, count);
+                for (int i = 0; i < count; i++) {
+                    line.write(buffer[i]);
+                    if (buffer[i] == '\n') {
+                        endLine(line, takes, body);
+                    }
+                }
+                total += count;
                 if (deadline - System.nanoTime() < 0) {
                     throw new SocketTimeoutException();
                 }
-                if (body.size() > RESPONSE_BYTES_MAX) {
+                if (body.size() + line.size() > RESPONSE_BYTES_MAX || total > STREAM_BYTES_MAX) {
                     throw new IOException("the response is too large");
                 }
             }
         }
+        endLine(line, takes, body);
         return new ProviderResponse(status, headers(connection), body.toString(StandardCharsets.UTF_8));
+    }
+
+    private static void endLine(ByteArrayOutputStream line, Predicate<String> stream, ByteArrayOutputStream body) {
+        if (!stream.test(line.toString(StandardCharsets.UTF_8))) {
+            body.writeBytes(line.toByteArray());
+        }
+        line.reset();
     }
 
     private static Map<String, String> headers(HttpURLConnection connection) {

@@ -20,15 +20,15 @@
           @if(!stays)<button class="plain" name="answer" value="no">No, thanks</button>@endif
         @endif
       </div>
-    @elseif(offer instanceof ModelOffer.Examine examine)
-      <input type="hidden" name="server" value="${examine.server().serverDigest()}">
-      @if(examine.failed())
-        <p>${examine.server().model()} failed the exam for talking, so you get the built-in interviewer.</p>
+    @elseif(offer instanceof ModelOffer.Check check)
+      <input type="hidden" name="server" value="${check.server().serverDigest()}">
+      @if(check.failed())
+        <p>${check.server().model()} failed the check, so you get the built-in interviewer.</p>
       @else
-        <p>${examine.server().model()} has to pass a short exam before it can interview you. Until then, you get the built-in interviewer.</p>
+        <p>${check.server().model()} has to pass a short check before it can interview you. Until then, you get the built-in interviewer.</p>
       @endif
       <div class="row">
-        <a class="button" href="/setup#language-model">See the exam</a>
+        <a class="button" href="/setup#language-model">See the check</a>
         <button class="plain" name="answer" value="no">Don't ask again</button>
       </div>
     @else

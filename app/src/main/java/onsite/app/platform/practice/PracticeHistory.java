@@ -23,6 +23,7 @@ import onsite.app.platform.cards.CardCounts;
 import onsite.app.platform.lessons.LessonEntries;
 import onsite.app.platform.problemlists.ProblemList;
 import onsite.app.platform.registry.ExerciseRegistry;
+import onsite.app.platform.rounds.DebriefStore;
 import onsite.app.platform.rounds.MockRoundHistory;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.schedule.CompanyProfiles;
@@ -68,7 +69,7 @@ public final class PracticeHistory {
 
     private List<Long> judgements = List.of();
     private long zoneNotedFor;
-    private List<RoundState> seen = List.of();
+    private List<?> seen = List.of();
 
     /// @param rounds past mock rounds, whose questions count as practice too
     /// @param zone the candidate's current time zone
@@ -185,10 +186,14 @@ public final class PracticeHistory {
             judgements = judged;
         }
         List<RoundState> past = rounds.all();
-        if (!past.equals(seen)) {
+        var debriefs = new DebriefStore(journal);
+        List<?> read = List.of(past, debriefs.all());
+        if (!read.equals(seen)) {
             new PracticeEntryLog(journal)
-                    .add(past.stream().flatMap(round -> round.done().stream()).toList());
-            seen = past;
+                    .addUnrated(past.stream()
+                            .flatMap(round -> round.done(debriefs.friendsGrade(round.subject())).stream())
+                            .toList());
+            seen = read;
         }
         long practiced = new PracticeEntryLog(journal).newest();
         if (practiced != zoneNotedFor) {
@@ -197,11 +202,11 @@ public final class PracticeHistory {
         }
     }
 
-    /// Looks up an exercise's state, ignoring other sites, and the candidate's self-assigned grades in mock rounds.
+    /// Looks up an exercise's state, ignoring other sites, and the mock rounds that no friend graded.
     public Function<ExerciseId, Optional<ExerciseReviewState>> withoutSelfGrades(PracticeSnapshot remembered) {
         Map<ExerciseId, Set<String>> graded = rounds.all().stream()
-                .filter(round -> round.interviewer().isEmpty())
-                .flatMap(round -> round.done().stream())
+                .filter(round -> !new DebriefStore(journal).isGradedByFriend(round.subject()))
+                .flatMap(round -> round.done(Optional.empty()).stream())
                 .collect(Collectors.groupingBy(
                         PracticeEntry::exercise, Collectors.mapping(PracticeEntry::cause, Collectors.toSet())));
         return id -> {

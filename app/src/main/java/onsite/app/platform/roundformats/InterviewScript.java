@@ -1,6 +1,5 @@
 package onsite.app.platform.roundformats;
 
-import java.util.List;
 import java.util.Optional;
 import onsite.app.platform.report.ReportBlock;
 import onsite.catalog.snapshot.LoadedContent;
@@ -10,7 +9,6 @@ import onsite.exercise.Language;
 import onsite.exercise.Submission;
 import onsite.interviewer.Brief;
 import onsite.interviewer.WorkCheck;
-import onsite.rubrics.advice.Weakness;
 
 /// Prepares the interviewer for the exercises of a [RoundFormat].
 @FunctionalInterface
@@ -22,11 +20,6 @@ public interface InterviewScript {
     /// The brief in the wording for the candidate's language. Hints have the same numbers in every language.
     default Optional<Brief> brief(ExerciseId exercise, int stage, Language language, LoadedContent content) {
         return brief(exercise, stage, content);
-    }
-
-    /// What the judge found to improve in code that passed.
-    default List<Weakness> weaknesses(Submission work, Judgement judgement) {
-        return List.of();
     }
 
     /// Compares the candidate's last submission with the solution. The debrief shows it once the advice is open.

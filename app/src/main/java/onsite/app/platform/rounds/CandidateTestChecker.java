@@ -28,28 +28,6 @@ public record CandidateTestChecker(
     private static final int TRACE_WORDS_MIN = 6;
     private static final MathContext ROUGHLY = new MathContext(3);
 
-    /// The best result among the tests written before the first submission.
-    Tested beforeSubmitting() {
-        int submitted = item.submissions().isEmpty()
-                ? Integer.MAX_VALUE
-                : item.submissions().getFirst().seq();
-        return item.tests().stream()
-                .filter(test -> test.seq() < submitted)
-                .filter(this::countsForItsInput)
-                .map(test -> of(test, item.plan().traced() ? Integer.MAX_VALUE : submitted))
-                .max(Tested::compareTo)
-                .orElse(Tested.NONE);
-    }
-
-    /// A run reveals the right answer, so the first test for an input counts. Without runs, the last one does.
-    private boolean countsForItsInput(OwnTest test) {
-        List<OwnTest> same = item.tests().stream()
-                .filter(each -> each.input().equals(test.input()))
-                .filter(each -> item.submissions().stream().allMatch(sent -> each.seq() < sent.seq()))
-                .toList();
-        return test.equals(item.plan().traced() ? same.getLast() : same.getFirst());
-    }
-
     /// @param until only runs up to the event with this number count
     public Tested of(OwnTest test, int until) {
         if (problem.examples().stream().anyMatch(each -> each.input().equals(test.input()))) {

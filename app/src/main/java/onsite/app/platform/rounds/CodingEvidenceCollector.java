@@ -2,20 +2,16 @@ package onsite.app.platform.rounds;
 
 import static java.util.function.Predicate.not;
 
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 import onsite.app.platform.pasted.ProblemLookup;
 import onsite.app.platform.store.StoredSubmission;
 import onsite.coach.mock.CodingEvidence;
 import onsite.coach.mock.CodingEvidence.Attempt;
-import onsite.coach.mock.CodingEvidence.Plan;
-import onsite.coach.mock.StatedCost;
 import onsite.coach.mock.TargetComplexity;
 import onsite.exercise.ComplexityClass;
 import onsite.exercise.Judgement;
@@ -24,12 +20,9 @@ import onsite.exercise.Judgement.MeasuredMemory;
 import onsite.exercise.Problem;
 import onsite.exercise.Verdict;
 import onsite.exercise.text.HumanFormat;
-import onsite.interviewer.ComplexityGoal;
-import onsite.interviewer.Costs;
 
-/// Collects the evidence for a coding problem: questions, approaches, tests, hints and attempts.
-record CodingEvidenceCollector(
-        RoundSubmissions submissions, RoundTimeline timeline, ProblemLookup problems, Clock clock) {
+/// Collects the evidence for a coding problem: its attempts, and the help that the candidate got.
+record CodingEvidenceCollector(RoundSubmissions submissions, RoundTimeline timeline, ProblemLookup problems) {
     CodingEvidence evidence(RoundState round, RoundExerciseState item, Problem problem, boolean early) {
         Instant solved = item.submissions().stream()
                 .flatMap(sent -> submissions.find(sent.id()).stream())
@@ -40,46 +33,12 @@ record CodingEvidenceCollector(
                 problem.difficulty(),
                 TargetComplexity.of(problem),
                 Duration.ofMinutes(item.plan().minutes()),
-                round.used(clock.instant()),
                 early,
-                item.askedFirst(),
-                new CandidateTestChecker(problem, item, submissions::judgement).beforeSubmitting(),
-                plans(item, problem),
                 attempts(item),
                 hintTimes(round, item, solved),
                 item.counterexamples().stream().map(item::at).toList(),
                 timeline.hadReadSolution(round, item, solved),
-                new FollowUpAnswers(item).isIncomplete(),
-                item.hasUnconfirmedApproach(),
                 item.plan().traced());
-    }
-
-    /// Only what counts, in the order in which it was said.
-    private static List<Plan> plans(RoundExerciseState item, Problem problem) {
-        var plans = new TreeMap<Integer, List<Plan>>();
-        item.unobservedApproaches()
-                .forEach(each -> plans.put(
-                        each.seq(),
-                        List.of(new Plan(
-                                item.at(each.seq()),
-                                each.hasWords(),
-                                each.hasWords(),
-                                each.costs().statedTime(),
-                                claimedSpace(each.costs(), problem)))));
-        for (RoundObservations.Entry each : item.observations().all()) {
-            StoredObservation noted = each.noted();
-            if (noted.counts() && noted.about() != StoredObservation.About.DRY_RUN) {
-                boolean explains = noted.about() == StoredObservation.About.APPROACH;
-                plans.computeIfAbsent(each.seq(), _ -> new ArrayList<>())
-                        .add(new Plan(
-                                item.at(each.seq()),
-                                explains,
-                                explains,
-                                noted.costs().statedTime(),
-                                claimedSpace(noted.costs(), problem)));
-            }
-        }
-        return plans.values().stream().flatMap(List::stream).toList();
     }
 
     /// When the candidate got each hint, earliest first.
@@ -95,16 +54,7 @@ record CodingEvidenceCollector(
         return hints;
     }
 
-    /// A claim in the candidate's own variables, such as O(amount), gets the benefit of the doubt.
-    private static Optional<StatedCost> claimedSpace(Costs claim, Problem problem) {
-        if (claim.space().isEmpty()) {
-            return Optional.empty();
-        }
-        Optional<StatedCost> read = claim.statedSpace();
-        return read.isEmpty() ? Optional.of(ComplexityGoal.of(problem).assumeSpace(claim.space())) : read;
-    }
-
-    /// A judgement as evidence for the points.
+    /// A judgement as evidence.
     Attempt attempt(RoundExerciseState item, Judgement judgement) {
         return attempt(item.used(), judgement, space(item, judgement));
     }

@@ -5,33 +5,38 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import onsite.app.platform.store.StoredSubmission;
-import onsite.coach.mock.EditorExerciseScore;
-import onsite.coach.mock.Scorecard;
+import onsite.coach.mock.EditorMeasurement;
+import onsite.coach.mock.Measurement;
 import onsite.exercise.Verdict;
 
 /// Collects the evidence for an exercise that's solved in the shared editor: its verdicts, or its timed stages.
 record EditorEvidenceCollector(RoundSubmissions submissions, RoundTimeline timeline) {
     /// Empty without a verdict.
-    Optional<EditorExerciseScore> verdicts(RoundState round, RoundExerciseState item, RoundRule rule, boolean early) {
+    Optional<EditorMeasurement> verdicts(RoundState round, RoundExerciseState item, RoundRule rule, boolean early) {
         List<StoredSubmission> all = submissions.judged(round, item);
         if (all.isEmpty()) {
             return Optional.empty();
         }
-        Optional<EditorExerciseScore.Solved> solved = all.stream()
+        Optional<EditorMeasurement.Solved> solved = all.stream()
                 .filter(each -> each.submission().exercise().equals(item.exercise()))
                 .filter(each -> each.judgement().orElseThrow().verdict() == Verdict.ACCEPTED)
                 .findFirst()
                 .map(StoredSubmission::at)
-                .map(at -> solved(round, item, rule, at));
+                .map(at -> solved(round, item, at));
         List<Verdict> verdicts = all.stream()
                 .map(each -> each.judgement().orElseThrow().verdict())
                 .toList();
         String last = all.getLast().judgement().orElseThrow().label();
-        return Optional.of(new EditorExerciseScore(
-                rule.hasRevealingHints(), round.plan().minutes(), early, verdicts, last, solved));
+        return Optional.of(new EditorMeasurement(
+                rule == RoundRule.VERDICTS_WITH_REVEALING_HINTS,
+                round.plan().minutes(),
+                early,
+                verdicts,
+                last,
+                solved));
     }
 
-    private EditorExerciseScore.Solved solved(RoundState round, RoundExerciseState item, RoundRule rule, Instant at) {
+    private EditorMeasurement.Solved solved(RoundState round, RoundExerciseState item, Instant at) {
         Duration took = timeline.usedUntil(round, at);
         boolean readSolution = timeline.hadReadSolution(round, item, at);
         List<Integer> hints = timeline.hints(round, item, at);
@@ -40,9 +45,8 @@ record EditorEvidenceCollector(RoundSubmissions submissions, RoundTimeline timel
                 .map(each -> each.submission().exercise())
                 .distinct()
                 .count();
-        double helpPerStage = (double) timeline.countHelp(round, item, at) / stages;
-        boolean unexplained = rule.requiresExplanation() && !item.isExplained();
-        return new EditorExerciseScore.Solved(took, readSolution, hints, helpPerStage, unexplained);
+        return new EditorMeasurement.Solved(
+                took, readSolution, hints, timeline.countHelp(round, item, at), (int) stages);
     }
 
     /// Empty until a submission has a verdict.
@@ -62,12 +66,12 @@ record EditorEvidenceCollector(RoundSubmissions submissions, RoundTimeline timel
                 Duration.ofMinutes(round.plan().minutes())));
     }
 
-    Scorecard points(RoundState round, RoundExerciseState item, TimedStagesAttempt attempt, boolean early) {
+    Measurement points(RoundState round, RoundExerciseState item, TimedStagesAttempt attempt, boolean early) {
         Instant until = attempt.passed(attempt.numbers().getLast())
                 .orElse(attempt.submissions().getLast())
                 .at();
         boolean readSolution = timeline.hadReadSolution(round, item, until);
         return attempt.score(early, timeline.countHelp(round, item, until), readSolution)
-                .scorecard();
+                .measurement();
     }
 }

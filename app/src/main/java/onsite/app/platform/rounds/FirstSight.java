@@ -23,8 +23,6 @@ import onsite.exercise.Difficulty;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
 import onsite.exercise.interview.RoundType;
-import onsite.rubrics.Exchange;
-import onsite.rubrics.Reading;
 import onsite.rubrics.Retelling;
 
 /// Decides whether a mock round is evidence for readiness, or only practice. It never changes a vote.
@@ -73,7 +71,7 @@ public record FirstSight(Journal journal, MockRoundHistory history, RoundResults
             return new Standing(outcome, "");
         }
         List<RoundExerciseState> retold = retold(round);
-        String repeat = retold.isEmpty() ? "" : describeRepeat(round, retold.getFirst());
+        String repeat = retold.isEmpty() ? "" : describeRepeat(retold.getFirst());
         if (outcome.get() == Outcome.UNFINISHED) {
             return Standing.counted(Outcome.UNFINISHED, "On Progress, it still shows as a round you didn't pass.");
         }
@@ -100,16 +98,12 @@ public record FirstSight(Journal journal, MockRoundHistory history, RoundResults
         }
         RoundResult result = results.of(round);
         if (result.vote().isPresent()) {
-            boolean passed = result.vote().get().isForHiring()
-                    && result.wordsVote().lowerLevel().isEmpty();
+            boolean passed =
+                    result.vote().get().isForHiring() && result.lowerLevel().isEmpty();
             return Optional.of(passed ? Outcome.PASSED : Outcome.FAILED);
         }
         if (needsVote && result.awaitsReader()) {
-            boolean steered = results.scorer()
-                    .reading(round)
-                    .filter(it -> it.status() == Reading.Status.STEERED)
-                    .isPresent();
-            return Optional.of(steered || result.failedMeasurements() ? Outcome.FAILED : Outcome.UNREAD);
+            return Optional.of(result.measured().rulesOutYes() ? Outcome.FAILED : Outcome.UNREAD);
         }
         return unfinished;
     }
@@ -240,25 +234,21 @@ public record FirstSight(Journal journal, MockRoundHistory history, RoundResults
                         other.startedAt().isAfter(since) && other.startedAt().isBefore(round.startedAt()))
                 .flatMap(other -> other.items().stream()
                         .filter(FirstSight::isAboutExperience)
-                        .map(item -> story(other, item)))
+                        .map(item -> story(item)))
                 .toList();
         return questions.stream()
-                .filter(item -> Retelling.repeats(story(round, item), told))
+                .filter(item -> Retelling.repeats(story(item), told))
                 .toList();
     }
 
-    /// The longest message about a question. Without any, the story may have come in the follow-ups.
-    private String story(RoundState round, RoundExerciseState item) {
-        Stream<String> messages = item.written().isBlank()
-                ? results.scorer().reading(round).stream()
-                        .flatMap(reading -> reading.parts().stream())
-                        .flatMap(part -> part.followUps().stream())
-                        .map(Exchange::candidate)
-                : Stream.concat(item.answers().stream().map(RoundExerciseState.Asked::text), Stream.of(item.notes()));
-        return messages.max(Comparator.comparingInt(String::length)).orElse("");
+    /// The longest message about a question.
+    private static String story(RoundExerciseState item) {
+        return Stream.concat(item.answers().stream().map(RoundExerciseState.Asked::text), Stream.of(item.notes()))
+                .max(Comparator.comparingInt(String::length))
+                .orElse("");
     }
 
-    private String describeRepeat(RoundState round, RoundExerciseState item) {
-        return "You told this story in an earlier round: “" + Retelling.opening(story(round, item)) + "”";
+    private static String describeRepeat(RoundExerciseState item) {
+        return "You told this story in an earlier round: “" + Retelling.opening(story(item)) + "”";
     }
 }

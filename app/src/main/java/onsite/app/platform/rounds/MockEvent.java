@@ -1,7 +1,6 @@
 package onsite.app.platform.rounds;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import onsite.app.platform.store.SessionId;
@@ -33,15 +32,6 @@ public sealed interface MockEvent
         public Ended(OptionalInt item) {
             this(item, true);
         }
-    }
-
-    /// The candidate guessed the vote, or a grade for each criterion.
-    record Predicted(OptionalInt item, Optional<Grade> guess, Map<String, Grade> grades) implements OfRound {}
-
-    /// @param grades by criterion
-    /// @param by `interviewer` or `self`
-    record Graded(Map<String, Grade> grades, String by, Optional<String> remark) implements OfRound {
-        public static final String INTERVIEWER = "interviewer";
     }
 
     /// The candidate went on to another exercise of the round.
@@ -100,7 +90,6 @@ public sealed interface MockEvent
             String space,
             String timeAsSaid,
             String spaceAsSaid,
-
             Optional<InterviewerReply> reply)
             implements OfItem {
         public Approach(int item, String text, Costs costs, Optional<InterviewerReply> reply) {

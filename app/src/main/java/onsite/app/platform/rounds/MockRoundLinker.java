@@ -1,16 +1,12 @@
 package onsite.app.platform.rounds;
 
 import java.time.Clock;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import onsite.app.platform.store.SessionId;
-import onsite.coach.mock.RoundResult;
-import onsite.coach.mock.Scorecard;
 import onsite.exercise.ExerciseId;
-import onsite.exercise.interview.Grade;
 
 /// Links an interview that runs on its own page, such as a system design interview, to a mock round. Its result becomes
 /// the round's evidence.
@@ -71,67 +67,12 @@ public record MockRoundLinker(
         changed.accept(round);
     }
 
-    /// Records the interview's guess for a round that consists of this interview alone, which reveals its result. A
-    /// longer round asks for its own guess. Does nothing if the round already has one.
-    public void guessed(String round, Grade guess) {
-        find(round)
-                .filter(state -> state.ended()
-                        && state.items().size() == 1
-                        && state.guess().isEmpty()
-                        && !state.plan().shared())
-                .ifPresent(state -> {
-                    add(state.id(), new MockEvent.Predicted(OptionalInt.of(0), Optional.of(guess), Map.of()));
-                    changed.accept(state);
-                });
-    }
-
     /// The URL of the debrief's button while the candidate is in the middle of a round or a loop.
     public Optional<String> onward(String round) {
         return find(round)
                 .flatMap(state -> state.ended()
                         ? state.plan().loop().map(loop -> "/mocks/" + loop)
                         : Optional.of(state.address()));
-    }
-
-    /// Adds the reading of its words to an interview's debrief. If the round has other questions, too, its own debrief
-    /// has the vote, and this one only the points.
-    public DebriefView withWords(String round, DebriefView measured, int points) {
-        return find(round)
-                .filter(state -> state.plan().needsReader())
-                .map(state -> state.isRetry()
-                        ? measured.asRetry()
-                        : state.items().size() > 1
-                                ? measured.withResult(points + " of " + Scorecard.MOST)
-                                : measured.withWords(
-                                                results().of(state),
-                                                new ReadingView(
-                                                        state.subject(),
-                                                        results().scorer().reading(state)),
-                                                true)
-                                        .withNote(firstSight.of(state).note()))
-                .orElse(measured);
-    }
-
-    /// Like [#withWords], for an interview that gets its vote without a reader, too.
-    public DebriefView withOptionalWords(String round, DebriefView measured) {
-        return find(round)
-                .filter(state -> state.plan().reader() && state.items().size() == 1)
-                .map(state -> withRoundResult(state, measured))
-                .orElse(measured);
-    }
-
-    private DebriefView withRoundResult(RoundState round, DebriefView measured) {
-        RoundResult result = results().of(round);
-        String costOfHelp = result.scores().values().stream()
-                .map(Scorecard::withheld)
-                .findFirst()
-                .orElse("");
-        return measured.withWhy((measured.why() + " " + costOfHelp).strip())
-                .withWords(
-                        result,
-                        new ReadingView(round.subject(), results().scorer().reading(round)),
-                        false)
-                .withNote(firstSight.of(round).note());
     }
 
     /// Whether the round only tries a moment of another one again.

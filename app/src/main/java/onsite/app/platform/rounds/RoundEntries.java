@@ -6,12 +6,9 @@ import onsite.app.platform.store.JournalEntryKind.Trait;
 import onsite.app.platform.store.LinkedKind;
 import onsite.coach.session.SessionScore;
 import onsite.interviewer.SavedLines;
-import onsite.rubrics.advice.GivenAdvice;
 
 /// The kinds of journal entries about rounds whose records the engine owns.
 public final class RoundEntries {
-    /// What a debrief found, keyed by the id of its round. It's added when the advice first opens.
-    public static final JournalEntryKind<GivenAdvice> ADVICE = JournalEntryKind.of("advice", GivenAdvice.class);
 
     public static final JournalEntryKind<SessionScore> SESSION_SCORE =
             JournalEntryKind.of("session-score", SessionScore.class, Trait.COMPUTED);

@@ -10,7 +10,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.app.platform.rounds.StoredObservation.About;
 import onsite.app.platform.store.SubmissionId;
-import onsite.coach.mock.CodingEvidence.Questioned;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.interview.Grade;
 import onsite.interviewer.Costs;
@@ -40,7 +39,6 @@ import onsite.interviewer.Move;
 public record RoundExerciseState(
         int index,
         RoundPlan.Item plan,
-
         int stage,
         int stageSeq,
         Map<Integer, Long> millisByStage,
@@ -134,20 +132,6 @@ public record RoundExerciseState(
                 .findFirst();
     }
 
-    /// Whether the candidate has given an approach that counts.
-    public boolean isExplained() {
-        return unobservedApproaches().anyMatch(Approach::hasWords)
-                || observations.counted(About.APPROACH).findAny().isPresent();
-    }
-
-    /// Whether the interviewer noted an approach before the first submission, and the candidate never confirmed it.
-    public boolean hasUnconfirmedApproach() {
-        int submitted = submissions.stream().mapToInt(Sent::seq).min().orElse(Integer.MAX_VALUE);
-        return observations
-                .about(About.APPROACH)
-                .anyMatch(each -> each.seq() < submitted && !each.noted().counts());
-    }
-
     /// Those that count as they are. The others only count through their [#observations].
     Stream<Approach> unobservedApproaches() {
         return approaches.stream().filter(each -> reply(each.seq()).observed().isEmpty());
@@ -179,42 +163,6 @@ public record RoundExerciseState(
     public Optional<Asked> latestAsked() {
         int latest = latestSeq();
         return asked.stream().filter(each -> each.seq() == latest).findFirst();
-    }
-
-    /// Rates the best question asked before the approach and before any submission. It's enough if the interviewer
-    /// could guess its meaning. Words without a complexity don't count as the approach: they may
-    /// only restate the problem.
-    public Questioned askedFirst() {
-        Stream<Approach> plans = unobservedApproaches()
-                .filter(Approach::hasWords)
-                .filter(each -> !each.costs().time().isEmpty());
-        int begun = Stream.of(
-                        plans.map(Approach::seq),
-                        observations.counted(About.TIME).map(RoundObservations.Entry::seq),
-                        submissions.stream().map(Sent::seq))
-                .flatMap(each -> each)
-                .min(Integer::compare)
-                .orElse(Integer.MAX_VALUE);
-        if (replies.entrySet().stream()
-                .anyMatch(each ->
-                        each.getKey() <= begun && !each.getValue().facts().isEmpty())) {
-            return Questioned.UNDERSTOOD;
-        }
-        boolean gotFactsLater =
-                replies.values().stream().anyMatch(each -> !each.facts().isEmpty());
-        return asked.stream()
-                .filter(each -> each.intent() == Intent.QUESTION && each.firstSeq() < begun)
-                .map(each -> wasAnswered(each) ? Questioned.UNDERSTOOD : Questioned.NOT_UNDERSTOOD)
-                .max(Questioned::compareTo)
-                .orElse(gotFactsLater ? Questioned.LATE : Questioned.NONE);
-    }
-
-    private boolean wasAnswered(Asked question) {
-        boolean inOwnWords = reply(question.seq())
-                .spoken()
-                .filter(it -> it.move() == Move.ANSWER || it.move() == Move.SPEAK)
-                .isPresent();
-        return inOwnWords || question.index().isPresent() || !question.maybe().isEmpty();
     }
 
     /// The most recently stated time, and the most recently stated space, even if they're only proposed.
@@ -254,16 +202,6 @@ public record RoundExerciseState(
         return approach().isPresent() && !tests.isEmpty();
     }
 
-    /// Whether the candidate worked on it. Types other than problems and questions have their own pages, without
-    /// notes, so they always count.
-    boolean isAttempted() {
-        return isProblem()
-                ? approach().isPresent() || !submissions.isEmpty()
-                : !exercise().is(ExerciseId.QUESTION)
-                        || !notes.isBlank()
-                        || !answers().isEmpty();
-    }
-
     /// The time spent on this exercise when an event happened.
     public Duration at(int seq) {
         return clock.getOrDefault(seq, Duration.ZERO);
@@ -290,11 +228,6 @@ public record RoundExerciseState(
         return Stream.concat(answers().stream().map(Asked::text), Stream.of(notes))
                 .filter(text -> !text.isBlank())
                 .collect(Collectors.joining("\n\n"));
-    }
-
-    public int wordsWritten() {
-        String text = written().strip();
-        return text.isEmpty() ? 0 : text.split("\\s+", -1).length;
     }
 
     /// Runs, then submissions.

@@ -47,11 +47,6 @@ public record RoundPlan(
             this(type, exercise, minutes, false, false);
         }
 
-        /// Whether it's a pasted design question, which has a room of its own, but no points.
-        public boolean lacksSimulation() {
-            return exercise.is(ExerciseRegistry.SYSTEM_DESIGN) && ExerciseRegistry.isPasted(exercise);
-        }
-
         private static Item of(RoundExercise drawn, Round round) {
             boolean isProblem = drawn.exercise().is(ExerciseId.PROBLEM);
             boolean assessed = isProblem && round.isAssessment();
@@ -135,15 +130,6 @@ public record RoundPlan(
                 .mapToInt(Item::minutes)
                 .max()
                 .orElse(0));
-    }
-
-    /// Whether most of its time goes to questions that Onsite can't measure.
-    public boolean isMostlyTalk() {
-        int talk = items.stream()
-                .filter(item -> item.exercise().is(ExerciseId.QUESTION))
-                .mapToInt(Item::minutes)
-                .sum();
-        return 2 * talk > items.stream().mapToInt(Item::minutes).sum();
     }
 
     public RoundPlan foreseeing(OptionalDouble mastery) {

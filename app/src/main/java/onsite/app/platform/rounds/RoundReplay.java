@@ -4,17 +4,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import onsite.app.platform.rounds.MockEventLog.Event;
-import onsite.coach.mock.RoundVote;
-import onsite.exercise.interview.Grade;
 import org.jspecify.annotations.Nullable;
 
 /// Rebuilds a round's state from its events.
 ///
-/// Events after the end don't change what came before; grades come after the end, and only the first guess counts. The
-/// candidate can undo the end for a short time.
+/// Events after the end don't change what came before.
 final class RoundReplay {
     private final RoundPlan plan;
     private final Event first;
@@ -23,10 +19,7 @@ final class RoundReplay {
     private @Nullable Instant since;
     private @Nullable Instant endedAt;
     private boolean retraceable;
-    private @Nullable Grade guess;
-    private Map<String, Grade> self = Map.of();
-    private Map<String, Grade> interviewer = Map.of();
-    private String remark = "";
+
     private RoundState.@Nullable Retry retry;
 
     private RoundReplay(RoundPlan plan, Event first) {
@@ -67,17 +60,11 @@ final class RoundReplay {
                 Optional.ofNullable(since),
                 Optional.ofNullable(endedAt),
                 retraceable,
-                Optional.ofNullable(guess),
-                self,
-                interviewer,
-                remark,
                 Optional.ofNullable(retry));
     }
 
     private void take(MockEvent event, int seq, Instant at) {
         switch (event) {
-            case MockEvent.Predicted predicted -> predict(predicted);
-            case MockEvent.Graded graded -> grade(graded);
             case MockEvent.Paused _ -> stop(at);
             case MockEvent.Resumed _ -> resume(at);
             case MockEvent.Ended ended -> {
@@ -128,32 +115,7 @@ final class RoundReplay {
         return endedAt == null && index >= 0 && index < items.size();
     }
 
-    private void predict(MockEvent.Predicted event) {
-        if (endedAt != null && guess == null) {
-            guess = event.guess()
-                    .orElse(
-                            event.grades().isEmpty()
-                                    ? null
-                                    : RoundVote.of(event.grades().values()));
-        }
-    }
-
-    private void grade(MockEvent.Graded event) {
-        if (endedAt == null || event.grades().isEmpty()) {
-            return;
-        }
-        if (event.by().equals(MockEvent.Graded.INTERVIEWER)) {
-            interviewer = event.grades();
-            remark = event.remark().orElse("");
-        } else if (state().isRevealed()) {
-            self = event.grades();
-        }
-    }
-
     private void resume(Instant at) {
-        if (!state().undoEndWithin(at).isZero()) {
-            endedAt = null;
-        }
         if (endedAt == null && since == null) {
             since = at;
         }

@@ -1,11 +1,10 @@
 package onsite.app.platform.rounds;
 
-import java.time.Clock;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -16,21 +15,21 @@ import onsite.app.platform.store.SubmissionId;
 import onsite.catalog.ProblemCatalog;
 import onsite.coach.mock.AssessmentScore;
 import onsite.coach.mock.CodingEvidence.Attempt;
-import onsite.coach.mock.CodingScore;
-import onsite.coach.mock.EditorExerciseScore;
-import onsite.coach.mock.RoundMeasurement;
-import onsite.coach.mock.Scorecard;
+import onsite.coach.mock.CodingMeasurement;
+import onsite.coach.mock.EditorMeasurement;
+import onsite.coach.mock.Measurement;
+import onsite.coach.session.SessionScore;
+import onsite.debrief.Measured;
 import onsite.exercise.Difficulty;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Judgement;
 import onsite.exercise.Problem;
 import onsite.exercise.Verdict;
-import onsite.rubrics.Reading;
 
-/// Scores one user's rounds: each exercise's [RoundRule] selects the evidence for the rules in `onsite.coach.mock`.
-/// The user's own grades and guesses don't count as evidence.  Rules may change, so pages ask
-/// [RoundResults] for a result. Thread-safe.
+/// Measures one user's rounds: each exercise's [RoundRule] selects the evidence for the rules in `onsite.coach.mock`.
+/// Rules may change, so pages ask [RoundResults] for a result. Thread-safe.
 public final class RoundScorer {
+
     private final Journal journal;
     private final ProblemLookup problems;
     private final Function<ExerciseId, Optional<TimedStages>> timing;
@@ -46,15 +45,14 @@ public final class RoundScorer {
             ProblemCatalog catalog,
             Function<ExerciseId, List<ExerciseId>> parts,
             Function<ExerciseId, Optional<TimedStages>> timing,
-            Function<RoundPlan.Item, RoundRule> ruleOf,
-            Clock clock) {
+            Function<RoundPlan.Item, RoundRule> ruleOf) {
         this.journal = journal;
         this.problems = new ProblemLookup(catalog, journal);
         this.timing = timing;
         this.ruleOf = ruleOf;
         this.submissions = new RoundSubmissions(journal, parts);
         var timeline = new RoundTimeline(journal);
-        this.coding = new CodingEvidenceCollector(submissions, timeline, problems, clock);
+        this.coding = new CodingEvidenceCollector(submissions, timeline, problems);
         this.editor = new EditorEvidenceCollector(submissions, timeline);
     }
 
@@ -62,63 +60,91 @@ public final class RoundScorer {
         return submissions.judgement(id);
     }
 
-    public Optional<Reading> reading(RoundState round) {
-        return round.plan().reader() ? new ReadingStore(journal).find(round.subject()) : Optional.empty();
-    }
-
-    /// Scores each exercise. A round that a friend conducts has no scorecards.
-    RoundMeasurement measure(RoundState round, boolean early) {
-        Map<Integer, Scorecard> scores = new TreeMap<>();
-        if (!round.plan().shared()) {
-            for (RoundExerciseState item : round.gradedItems()) {
-                score(round, item, early).ifPresent(score -> scores.put(item.index(), score));
-            }
+    /// @param early whether the round ended in its first third
+    Measurement measure(RoundState round, boolean early) {
+        if (round.plan().isAssessment()) {
+            return AssessmentScore.of(
+                    round.items().stream().map(item -> assessed(round, item)).toList(), early);
         }
-        return RoundMeasurement.of(scores);
+        if (measurable(round).isEmpty()) {
+            return new Measurement(
+                    Measured.NOTHING, hasWords(round) || (round.plan().shared() && !early));
+        }
+        SortedMap<Integer, Measurement> parts = measureEach(round, early);
+        if (early && parts.values().stream().anyMatch(Measurement::counts)) {
+            parts = measureEach(round, false); // or leaving early would be a way out of the other exercises
+        }
+        Measurement whole = Measurement.of(parts, round.gradedItems().size());
+        return round.plan().shared() || round.plan().needsReader() ? whole.needingReader() : whole;
     }
 
-    boolean isSolved(RoundState round) {
-        return round.items().stream().flatMap(item -> attempts(item).stream()).anyMatch(Attempt::accepted);
+    /// A friend's design round has no simulator.
+    List<RoundExerciseState> measurable(RoundState round) {
+        return round.gradedItems().stream()
+                .filter(item -> round.plan().shared()
+                        ? item.isProblem()
+                        : !item.exercise().is(ExerciseId.QUESTION))
+                .toList();
     }
 
-    /// Whether the content folder has everything that the round's points depend on.
+    private boolean hasWords(RoundState round) {
+        return round.items().stream().anyMatch(item -> !item.written().isBlank())
+                || !new TranscriptStore(journal).of(round.id().text()).isEmpty();
+    }
+
+    /// Whether its result comes from running the work, so that it lacks nothing without a reader.
+    boolean isJudgedByRunning(RoundState round) {
+        return round.gradedItems().stream()
+                .allMatch(item -> ruleOf.apply(item.plan()).isJudgedByRunning());
+    }
+
+    private SortedMap<Integer, Measurement> measureEach(RoundState round, boolean early) {
+        var parts = new TreeMap<Integer, Measurement>();
+        for (RoundExerciseState item : measurable(round)) {
+            parts.put(
+                    item.index() + 1,
+                    measure(round, item, early)
+                            .orElseGet(() -> Measurement.unfinished("You didn't submit anything.", early)));
+        }
+        return parts;
+    }
+
+    /// Whether the content folder has everything that the round's measurements depend on.
     boolean hasContent(RoundState round) {
         return round.items().stream().allMatch(item -> switch (ruleOf.apply(item.plan())) {
             case CODING -> problems.at(item.exercise(), round.startedAt()).isPresent();
             case STAGES -> timing(item.exercise()).isPresent();
-            case TESTS, REPORTED, REPORTED_WITH_EXPLANATION, VERDICTS, VERDICTS_WITH_REVEALING_HINTS, BUG_FIX, WORDS ->
-                true;
+            case TESTS, REPORTED, VERDICTS, VERDICTS_WITH_REVEALING_HINTS, WORDS -> true;
         });
     }
 
-    private Optional<Scorecard> score(RoundState round, RoundExerciseState item, boolean early) {
-        if (item.plan().lacksSimulation()) {
-            // Its room can rule out a yes, but only a reader can give one.
-            return item.result()
-                    .filter(result ->
-                            result.vote().filter(vote -> !vote.isForHiring()).isPresent())
-                    .map(result ->
-                            new Scorecard(List.of(), result.vote(), List.of(result.headline()), Optional.empty()));
-        }
+    private Optional<Measurement> measure(RoundState round, RoundExerciseState item, boolean early) {
         RoundRule rule = ruleOf.apply(item.plan());
-        Supplier<Optional<Scorecard>> byVerdicts =
-                () -> editor.verdicts(round, item, rule, early).map(EditorExerciseScore::scorecard);
+        if (rule != RoundRule.REPORTED && submissions.wereAllPrevented(round, item)) {
+            return Optional.of(unmeasurable("The judge couldn't run your code."));
+        }
+        Supplier<Optional<Measurement>> byVerdicts =
+                () -> editor.verdicts(round, item, rule, early).map(EditorMeasurement::measurement);
         return switch (rule) {
-            case CODING ->
+            case CODING, TESTS ->
                 problems.at(item.exercise(), round.startedAt())
-                        .map(problem -> CodingScore.of(coding.evidence(round, item, problem, early)));
-            case REPORTED, REPORTED_WITH_EXPLANATION -> reported(item).or(byVerdicts);
+                        .map(problem -> CodingMeasurement.of(coding.evidence(round, item, problem, early)))
+                        .or(() -> Optional.of(unmeasurable("Onsite no longer has this problem.")));
+            case REPORTED -> reported(item).or(byVerdicts);
             case STAGES ->
                 stages(round, item)
                         .map(attempt -> editor.points(round, item, attempt, early))
                         .or(byVerdicts);
-            case VERDICTS, VERDICTS_WITH_REVEALING_HINTS, BUG_FIX -> byVerdicts.get();
-            case TESTS -> Optional.of(byTests(round, item));
-            case WORDS -> Optional.empty();
+            case VERDICTS, VERDICTS_WITH_REVEALING_HINTS, WORDS -> byVerdicts.get();
         };
     }
 
-    private Scorecard byTests(RoundState round, RoundExerciseState item) {
+    /// It isn't the candidate's fault, so the round gets no grade.
+    private static Measurement unmeasurable(String reason) {
+        return new Measurement(new Measured(List.of(reason), List.of(), Optional.empty(), Optional.empty()), false);
+    }
+
+    private AssessmentScore.Work assessed(RoundState round, RoundExerciseState item) {
         List<Judgement> judged = item.submissions().stream()
                 .flatMap(sent -> submissions.judgement(sent.id()).stream())
                 .filter(each -> each.verdict() != Verdict.JUDGE_ERROR)
@@ -134,13 +160,19 @@ public final class RoundScorer {
         Instant end = round.endedAt().orElse(Instant.MAX);
         boolean hadHelp = timeline.hadReadSolution(round, item, end)
                 || !timeline.hintsOpened(round, item, end).isEmpty();
-        return AssessmentScore.problem(judged, isPending, hadHelp);
+        return new AssessmentScore.Work(judged, isPending, hadHelp);
     }
 
-    private static Optional<Scorecard> reported(RoundExerciseState item) {
-        int hints = item.hints().size() + item.countedHelp().size();
+    /// The result of an interview on its own page, whose address ends with its id.
+    private Optional<Measurement> reported(RoundExerciseState item) {
+        String session = item.room().substring(item.room().lastIndexOf('/') + 1);
         return item.result()
-                .map(result -> Scorecard.reported(result.points(), result.vote(), result.headline(), hints));
+                .map(result -> journal.results(RoundEntries.SESSION_SCORE).all(session).stream()
+                        .findFirst()
+                        .map(SessionScore::measurement)
+                        .orElseGet(() -> Measurement.judged(List.of(result.headline()), List.of(), result.vote())))
+                .map(own ->
+                        own.withHints(item.hints().size() + item.countedHelp().size()));
     }
 
     public Optional<TimedStages> timing(ExerciseId exercise) {
@@ -161,7 +193,7 @@ public final class RoundScorer {
         return submissions;
     }
 
-    /// A judgement as evidence for the points.
+    /// A judgement as evidence.
     public Attempt attempt(RoundExerciseState item, Judgement judgement) {
         return coding.attempt(item, judgement);
     }
@@ -174,11 +206,6 @@ public final class RoundScorer {
     /// Why a submission failed, if no test shows that; otherwise empty.
     public static String reason(Judgement judgement) {
         return CodingEvidenceCollector.reason(judgement);
-    }
-
-    /// Whether the round asks for words about this exercise, apart from a coding problem's approach.
-    boolean wantsExplanation(RoundExerciseState item) {
-        return ruleOf.apply(item.plan()).asksForExplanation();
     }
 
     /// Empty for anything but a coding problem.
@@ -197,7 +224,7 @@ public final class RoundScorer {
     boolean wasNeverEntered(RoundState round) {
         return !round.ended()
                 && round.items().stream()
-                        .allMatch(item -> ruleOf.apply(item.plan()).isReported()
+                        .allMatch(item -> ruleOf.apply(item.plan()) == RoundRule.REPORTED
                                 && item.room().isEmpty());
     }
 }

@@ -3,48 +3,34 @@ package onsite.app.platform.rounds;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import onsite.app.platform.attempts.PracticeEntry;
 import onsite.app.platform.rounds.MockEventLog.Event;
 import onsite.app.platform.store.SessionId;
 import onsite.coach.memory.Rating;
-import onsite.coach.mock.RoundVote;
-import onsite.coach.mock.Scorecard;
+import onsite.coach.session.Points;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.interview.Grade;
-import onsite.exercise.interview.RoundType;
 
 /// The state of a round, rebuilt from its events.
 ///
 /// @param item the index of the current exercise
 /// @param runningSince empty while it's paused, and after its end
 /// @param retraceable see [MockEvent.Ended]
-/// @param guess the candidate's prediction of the result
-/// @param self the candidate's own grades
-/// @param interviewer the interviewer's grades
-/// @param remark the interviewer's comment
 /// @param retry present if it only tries a moment of another round again
 public record RoundState(
         SessionId id,
         RoundPlan plan,
-
         Instant startedAt,
         int item,
         List<RoundExerciseState> items,
         Optional<Instant> runningSince,
         Optional<Instant> endedAt,
         boolean retraceable,
-        Optional<Grade> guess,
-        Map<String, Grade> self,
-        Map<String, Grade> interviewer,
-        String remark,
         Optional<Retry> retry) {
 
     /// The kind of subject that a round is for a reader.
     public static final String SUBJECT = "round";
-
-    private static final Duration UNDO_END_MAX = Duration.ofMinutes(1);
 
     /// @param before the moment in the other round
     /// @param began when the candidate went back to it
@@ -52,8 +38,6 @@ public record RoundState(
 
     public RoundState {
         items = List.copyOf(items);
-        self = Map.copyOf(self);
-        interviewer = Map.copyOf(interviewer);
     }
 
     /// @param events of one session, in order
@@ -75,14 +59,6 @@ public record RoundState(
         boolean isSkipped = retry.filter(it -> !at.isBefore(it.before()) && at.isBefore(it.began()))
                 .isPresent();
         return !at.isBefore(startedAt) && !at.isAfter(endedAt.orElse(Instant.MAX)) && !isSkipped;
-    }
-
-    /// How long the candidate can still undo the end of the round; zero if they can't.
-    public Duration undoEndWithin(Instant now) {
-        return endedAt.filter(at -> guess.isEmpty() && interviewer.isEmpty() && !plan.isAssessment())
-                .map(at -> UNDO_END_MAX.minus(Duration.between(at, now)))
-                .filter(Duration::isPositive)
-                .orElse(Duration.ZERO);
     }
 
     /// The key of an exercise's lines and code snapshots.
@@ -137,7 +113,7 @@ public record RoundState(
         return "/interview/session/" + id;
     }
 
-    /// The key of its [onsite.rubrics.Reading].
+    /// The key of its debrief.
     public String subject() {
         return subject(id.toString());
     }
@@ -147,14 +123,9 @@ public record RoundState(
         return id.isEmpty() ? "" : SUBJECT + "/" + id;
     }
 
-    /// The interviewer's grades where there are some, otherwise the candidate's own.
-    public Map<String, Grade> given() {
-        return interviewer.isEmpty() ? self : interviewer;
-    }
-
     /// Whether it ended in its first third, or would if it ended now.
     public boolean isEarly(Instant now) {
-        return Scorecard.isEarly(used(now), Duration.ofMinutes(plan.minutes()));
+        return Points.isEarly(used(now), Duration.ofMinutes(plan.minutes()));
     }
 
     /// Whether it's an assessment whose time has run out. Other rounds may go over.
@@ -162,41 +133,20 @@ public record RoundState(
         return plan.isAssessment() && !ended() && used(now).toMinutes() >= plan.minutes();
     }
 
-    /// Whether the candidate may see the result. An interview on its own page asks for the guess there.
-    public boolean isRevealed() {
-        return guess.isPresent()
-                || plan.isAssessment()
-                || plan.shared()
-                || isRetry()
-                || hasNothingToGuess()
-                || asksForNoGuess();
-    }
-
-    /// A round of nothing but questions has no result when it ends.
-    private boolean hasNothingToGuess() {
-        return plan.needsReader()
-                && items.stream().allMatch(each -> each.exercise().is(ExerciseId.QUESTION));
-    }
-
-    /// An assisted round or a code review goes straight to its own debrief.
-    private boolean asksForNoGuess() {
-        return (plan.type() == RoundType.ASSISTED || plan.type() == RoundType.CODE_REVIEW)
-                && items.size() == 1
-                && items.getFirst().result().isPresent();
-    }
-
-    /// Practice entries for the round's questions, with a rating that schedules their review if somebody graded
-    /// them. Problems and interviews on their own pages record their own.
-    public List<PracticeEntry> done() {
+    /// Practice entries for the round's exercises. Problems and interviews on their own pages record their own.
+    ///
+    /// @param grade of a friend, which schedules their review
+    public List<PracticeEntry> done(Optional<Grade> grade) {
         Instant at = endedAt.orElse(startedAt);
-        boolean held = !interviewer.isEmpty() || items.stream().anyMatch(RoundExerciseState::isAttempted);
-        Optional<Rating> rating = given().isEmpty() || isEarly(at) || !held
-                ? Optional.empty()
-                : Optional.of(rating(RoundVote.of(given().values())));
         return items.stream()
                 .filter(asked -> !asked.isProblem() && asked.room().isEmpty())
-                .map(asked ->
-                        new PracticeEntry(id + "/" + asked.index(), asked.exercise(), rating, "", asked.spent(), at))
+                .map(asked -> new PracticeEntry(
+                        id + "/" + asked.index(),
+                        asked.exercise(),
+                        grade.map(RoundState::rating),
+                        "",
+                        asked.spent(),
+                        at))
                 .toList();
     }
 

@@ -70,6 +70,15 @@ record RoundSubmissions(Journal journal, Function<ExerciseId, List<ExerciseId>> 
                 .toList();
     }
 
+    /// Whether the candidate submitted code, but a full disk or the like kept the judge from running any of it.
+    boolean wereAllPrevented(RoundState round, RoundExerciseState item) {
+        List<StoredSubmission> all = during(round, item.exercise()).toList();
+        return !all.isEmpty()
+                && all.stream()
+                        .allMatch(each ->
+                                each.judgement().filter(HostFailure::prevented).isPresent());
+    }
+
     /// Whether the candidate had submitted code for an exercise before this moment, here or on another site.
     boolean wasSubmitted(ExerciseId exercise, Instant before) {
         return submissions(exercise).anyMatch(each -> each.at().isBefore(before));

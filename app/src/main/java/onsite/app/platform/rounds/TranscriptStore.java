@@ -11,7 +11,7 @@ import onsite.app.platform.store.JournalEntryKind.Trait;
 import onsite.app.platform.store.Store;
 import onsite.app.platform.store.erasure.SpeechEraser;
 
-/// Stores a person's speech transcripts. A microphone may pick up private speech, so these and their readings are
+/// Stores a person's speech transcripts. A microphone may pick up private speech, so these and their debriefs are
 /// physically erased: only the newest row for an id stays. An import doesn't bring a deleted transcript back.
 public final class TranscriptStore {
     /// Speech transcripts, keyed by subject and start time.
@@ -66,5 +66,11 @@ public final class TranscriptStore {
 
     private static String id(String subject, Instant began) {
         return subject + "/" + began.toEpochMilli();
+    }
+
+    /// The sequence number of the latest deletion, or 0.
+    public long newestDeletion() {
+        String query = "select coalesce(max(n), 0) from entries where person = ? and kind = ? and body is null";
+        return journal.store().number(query, journal.person().n(), KIND.word());
     }
 }

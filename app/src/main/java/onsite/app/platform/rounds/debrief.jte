@@ -6,42 +6,37 @@
 @param gg.jte.Content moment = null
 @param gg.jte.Content more = null
 @param boolean counts = true
-@param String later = null
-@param onsite.app.platform.context.AdviceParts advice = null
+@param onsite.app.platform.context.DebriefParts parts = null
 @template.platform.web.layout(chrome = chrome, content = @`
 <div class="page beside debrief">
   <section aria-labelledby="outcome">
     <p class="muted">${view.subject()}</p>
-    <div id="result" class="result-line">
-      @if(!view.verdict().isEmpty())<p id="verdict">${view.verdict()}.</p>@endif
-      <h1 id="outcome">@for(String line : view.headline())<span class="line">${line}</span> @endfor</h1>
-    </div>
-    @if(advice != null)
-      ${advice.html()}
-    @elseif(view.weakest().isPresent())
-    <div id="weakest">
-      @if(view.weakest().get().measured().isEmpty())
-      <h2>Next time</h2>
-      <p>${view.weakest().get().advice()}</p>
-      @else
-      <h2>Your weakest moment <span class="muted">${view.weakest().get().time()}</span></h2>
-      <p>${view.weakest().get().measured()}</p>
-      <p class="muted">${view.weakest().get().advice()}</p>
+    @if(parts != null)
+      ${parts.head()}
+      ${parts.text()}
+    @else
+      <div id="result" class="result-line">
+        @if(!view.verdict().isEmpty())<p id="verdict">${view.verdict()}.</p>@endif
+        <h1 id="outcome">@for(String line : view.headline())<span class="line">${line}</span> @endfor</h1>
+      </div>
+      @if(view.weakest().isPresent())
+      <div id="weakest">
+        @if(view.weakest().get().measured().isEmpty())
+        <h2>Next time</h2>
+        <p>${view.weakest().get().advice()}</p>
+        @else
+        <h2>Your weakest moment <span class="muted">${view.weakest().get().time()}</span></h2>
+        <p>${view.weakest().get().measured()}</p>
+        <p class="muted">${view.weakest().get().advice()}</p>
+        @endif
+      </div>
       @endif
-    </div>
     @endif
     ${moment}
   </section>
   <div class="debrief-side">
-    <div id="next-step">@if(view.words().filter(it -> it.urgent()).isPresent() && (advice == null || !advice.waiting()))
-      !{var words = view.words().get();}
-      @template.platform.web.panel(
-          eyebrow = "Up next",
-          size = "small",
-          title = words.action(),
-          text = words.invitation(),
-          actions = @`<a class="button primary big" href="${words.address()}">${words.action()}</a>@if(later != null)<a class="or" href="${later}">Skip this for now</a>@endif`)
-    @else${next}@endif</div>
+    <div id="next-step">${next}</div>
+    @if(parts != null)${parts.facts()}@endif
     <aside aria-labelledby="back">
       <div class="list-head"><h2 id="back">Look back</h2></div>
       <ul class="shortcuts">
@@ -57,19 +52,20 @@
       </ul>
     </aside>
   </div>
-  <section aria-labelledby="score" id="points">
-    <div class="list-head"><h2 id="score">${view.result()}</h2><p class="muted" id="guessed">${view.guess()}</p></div>
-    @if(!view.why().isEmpty())<p class="lead" id="why">${view.why()}</p>@endif
-    @if(view.words().isPresent())@template.platform.rounds.findings(
-        view = view.words().get(),
-        invitation = view.words().get().role() == onsite.app.platform.rounds.ReadingView.Role.OPTIONAL
-            ? "Nobody has checked your explanation. Feedback on it can lower this grade."
-            : "This round gets no grade, but you can still get feedback.",
-        folded = advice != null)@endif
-    @if(counts)@template.platform.rounds.scores(rows = view.rows())@endif
-    @if(more != null)<div class="folds">${more}@if(!counts && !view.rows().isEmpty())@template.platform.rounds.fold(
-        title = "What Onsite recorded",
-        content = @`@template.platform.rounds.scores(rows = view.rows())`)@endif</div>@endif
-  </section>
+  @if(parts != null)
+    <div id="details">
+      ${parts.coach()}
+      <div class="folds">${parts.lines()}${more}</div>
+    </div>
+  @else
+    <section aria-labelledby="score" id="points">
+      <div class="list-head"><h2 id="score">${view.result()}</h2><p class="muted" id="guessed">${view.guess()}</p></div>
+      @if(!view.why().isEmpty())<p class="lead" id="why">${view.why()}</p>@endif
+      @if(counts)@template.platform.rounds.scores(rows = view.rows())@endif
+      @if(more != null)<div class="folds">${more}@if(!counts && !view.rows().isEmpty())@template.platform.rounds.fold(
+          title = "What Onsite recorded",
+          content = @`@template.platform.rounds.scores(rows = view.rows())`)@endif</div>@endif
+    </section>
+  @endif
 </div>
 `)

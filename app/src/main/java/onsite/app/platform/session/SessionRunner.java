@@ -11,12 +11,9 @@ import java.util.function.Function;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.context.Workspace;
-import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.rounds.MockRoundLinker;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundPlan;
-import onsite.app.platform.rounds.VoteGuessView;
-import onsite.app.platform.session.SessionType.GuessStep;
 import onsite.app.platform.session.SessionType.StartPage;
 import onsite.app.platform.store.SubmissionId;
 import onsite.app.platform.web.FormParams;
@@ -27,10 +24,8 @@ import onsite.app.platform.web.Routes;
 import onsite.coach.session.SessionState;
 import onsite.exercise.ExerciseInfo;
 import onsite.exercise.Slug;
-import onsite.exercise.interview.Grade;
 
-/// Serves one [SessionType]: `/KIND/SLUG` starts a session, and `/KIND/SLUG/ID` shows its room, then the guess, then
-/// the debrief.
+/// Serves one [SessionType]: `/KIND/SLUG` starts a session, and `/KIND/SLUG/ID` shows its room, then the debrief.
 ///
 /// @param kind the prefix of the exercises' ids
 /// @param only the one exercise that it serves; empty for all of the kind. Add such a runner's routes first
@@ -49,7 +44,7 @@ public record SessionRunner<V, S extends SessionState>(
             routes.post(startPath(), RepeatedForms.once(this::begin));
             routes.get(path(""), this::show);
         });
-        type.guessStep().ifPresent(step -> routes.post(path(step.path()), request -> guess(request, step)));
+
         type.addActions(routes, this);
     }
 
@@ -134,11 +129,7 @@ public record SessionRunner<V, S extends SessionState>(
 
     private SessionStartView.Attempt<S> attempt(UserContext user, Session<V, S> session, StartPage<S> page) {
         S state = session.state();
-        String summary = !state.isOver()
-                ? "Unfinished"
-                : pendingGuess(user, state).isPresent()
-                        ? "Ended"
-                        : page.summary().apply(session);
+        String summary = state.isOver() ? page.summary().apply(session) : "Unfinished";
         if (state.isOver() && mockRounds(user).isRetry(state.mockRound())) {
             summary = "Practice";
         }
@@ -160,7 +151,7 @@ public record SessionRunner<V, S extends SessionState>(
         var item = new RoundPlan.Item(exercise.rounds().getFirst(), exercise.id(), exercise.minutes());
         user.journal().inTransaction(() -> {
             String round = FormParams.query(request, "round")
-                    .or(() -> type.guessStep().isPresent() ? Optional.of("") : Optional.empty())
+                    .or(() -> type.isInterview() ? Optional.of("") : Optional.empty())
                     .map(sender -> mockRounds(user)
                             .enter(sender, item, sessions.address(id))
                             .text())
@@ -174,46 +165,14 @@ public record SessionRunner<V, S extends SessionState>(
         UserContext user = app.user(request);
         Session<V, S> session = load(request);
         S state = session.state();
-        Optional<GuessStep<V, S>> guess = pendingGuess(user, state);
+
         if (!state.isOver()) {
             type.showRoom(request, user, session);
-        } else if (guess.isPresent()) {
-            var view = VoteGuessView.hiring(
-                    guess.get().subject().apply(state),
-                    session.address() + guess.get().path());
-            app.show(
-                    request,
-                    "platform/rounds/guess",
-                    "Debrief: " + exerciseOfSession(request, user).name(),
-                    Section.MOCK,
-                    view);
         } else {
-            reveal(user, state); // in case the guess never reached the mock round
+            if (state.isMeasured()) {
+                var _ = session.score(); // an imported session may have none yet, and its round shows the rows
+            }
             type.showDebrief(request, user, session, mockRounds(user).onward(state.mockRound()));
         }
-    }
-
-    private Optional<GuessStep<V, S>> pendingGuess(UserContext user, S state) {
-        boolean due =
-                state.isOver() && !state.mockRound().isEmpty() && state.guess().isEmpty();
-        return due && !mockRounds(user).isRetry(state.mockRound()) ? type.guessStep() : Optional.empty();
-    }
-
-    /// Only the first guess counts.
-    private void guess(Context request, GuessStep<V, S> step) {
-        Session<V, S> session = load(request);
-        Grade guess = Grade.of(FormParams.field(request, "guess"))
-                .orElseThrow(() -> Refusals.invalid("No such grade", "Choose one of the four grades."));
-        if (session.state().isOver() && session.state().guess().isEmpty()) {
-            reveal(
-                    app.user(request),
-                    session.append(step.event().apply(session, guess)).state());
-        }
-        request.redirect(session.address(), HttpStatus.SEE_OTHER);
-    }
-
-    /// Lets other pages show the result, once the candidate has guessed it.
-    private void reveal(UserContext user, S state) {
-        state.guess().ifPresent(guess -> mockRounds(user).guessed(state.mockRound(), guess));
     }
 }

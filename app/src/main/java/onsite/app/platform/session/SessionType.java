@@ -10,7 +10,6 @@ import onsite.app.platform.context.UserContext;
 import onsite.app.platform.context.Workspace;
 import onsite.coach.session.SessionState;
 import onsite.exercise.ExerciseInfo;
-import onsite.exercise.interview.Grade;
 
 /// Describes a type of timed session. [SessionRunner] serves it.
 ///
@@ -24,13 +23,6 @@ public interface SessionType<V, S extends SessionState> {
             String template,
             Function<Session<?, S>, String> summary,
             BiFunction<UserContext, SessionStartView<S>, Object> view) {}
-
-    /// The step before the debrief, in which the candidate guesses the vote.
-    ///
-    /// @param path of its form, after the session's URL
-    /// @param subject such as `URL shortener, Senior`
-    record GuessStep<V, S extends SessionState>(
-            String path, Function<S, String> subject, BiFunction<Session<V, S>, Grade, V> event) {}
 
     SessionStore.Format<V, S> format(ExerciseInfo exercise);
 
@@ -47,9 +39,9 @@ public interface SessionType<V, S extends SessionState> {
     /// @param onward the URL at which the mock round continues
     void showDebrief(Context request, UserContext user, Session<V, S> session, Optional<String> onward);
 
-    /// Present for an interview, which becomes a mock round of its own if no mock round asked for it.
-    default Optional<GuessStep<V, S>> guessStep() {
-        return Optional.empty();
+    /// Whether it becomes a mock round of its own, if no mock round asked for it.
+    default boolean isInterview() {
+        return false;
     }
 
     /// Adds the routes that turn forms into events, usually with [SessionRunner#post].

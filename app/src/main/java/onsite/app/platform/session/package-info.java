@@ -2,10 +2,9 @@
 ///
 /// In: a [SessionType], which replays events, renders its pages, and turns forms into events. Out: routes.
 ///
-/// - [SessionRunner] serves the start page, the room, the candidate's guess and the debrief, and links the session to a
-///   mock round.
+/// - [SessionRunner] serves the start page, the room and the debrief, and links the session to a mock round.
 /// - [SessionStore] appends events and ignores double clicks. When a session ends, it stores the last event, the mock
-///   round's vote and the rating in one transaction. Commands use it without a server. A type's
+///   round's result and the rating in one transaction. Commands use it without a server. A type's
 ///   [SessionStore.Drafts] count as its last events, and are stored with the next one. Its [SessionStore.Narration] is
 ///   stored as it's said.
 /// - [SessionEventLog] stores its events, which are the records of a sealed interface.

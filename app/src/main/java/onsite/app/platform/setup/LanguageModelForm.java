@@ -3,8 +3,8 @@ package onsite.app.platform.setup;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
+import onsite.app.platform.modelclient.CheckView;
 import onsite.app.platform.modelclient.ConnectionTest;
-import onsite.app.platform.modelclient.ExamView;
 import onsite.app.platform.modelclient.LlmEndpoint;
 import onsite.app.platform.web.Form;
 
@@ -12,10 +12,10 @@ import onsite.app.platform.web.Form;
 ///
 /// @param server empty if no model is configured
 /// @param needsYes whether it passes requests on, and the candidate has yet to allow that
-/// @param exam empty if no model is configured
+/// @param check empty if no model is configured
 /// @param step what the candidate has just done
 public record LanguageModelForm(
-        Optional<LlmEndpoint> server, boolean needsYes, Optional<ExamView> exam, Form form, Step step) {
+        Optional<LlmEndpoint> server, boolean needsYes, Optional<CheckView> check, Form form, Step step) {
 
     public sealed interface Step {
         record Start() implements Step {}
@@ -50,7 +50,7 @@ public record LanguageModelForm(
 
     /// For the fold, which is often closed.
     public String summary() {
-        return note() + (exam.filter(it -> !it.mayTalk()).isPresent() ? ", not interviewing" : "");
+        return note() + (check.filter(it -> !it.passed() && !it.running()).isPresent() ? ", not interviewing" : "");
     }
 
     public String note() {

@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
+import onsite.app.platform.modelclient.CheckRoutes;
 import onsite.app.platform.modelclient.ConnectionTest;
-import onsite.app.platform.modelclient.ExamRoutes;
 import onsite.app.platform.modelclient.LanguageModelClient;
 import onsite.app.platform.modelclient.LanguageModelClient.Unavailable;
 import onsite.app.platform.modelclient.LanguageModels;
@@ -54,7 +54,7 @@ final class LanguageModelPages implements Routes {
         routes.post(PATH + "/test", this::test, RouteAccess.OWN_COMPUTER);
         routes.post(PATH + "/allow", this::allow, RouteAccess.OWN_COMPUTER);
         routes.post(PATH + "/off", this::turnOff, RouteAccess.OWN_COMPUTER);
-        new ExamRoutes(models, PATH + "/exam", PAGE, RouteAccess.OWN_COMPUTER).addTo(routes);
+        new CheckRoutes(models, PATH + "/check", PAGE, RouteAccess.OWN_COMPUTER).addTo(routes);
     }
 
     private Optional<LlmEndpoint> server() {
@@ -74,7 +74,7 @@ final class LanguageModelPages implements Routes {
     private LanguageModelForm form(Form form, LanguageModelForm.Step step) {
         Optional<LlmEndpoint> server = server();
         return new LanguageModelForm(
-                server, server.filter(models::needsYes).isPresent(), server.map(models.examRunner()::view), form, step);
+                server, server.filter(models::needsYes).isPresent(), server.map(models::check), form, step);
     }
 
     private void findLocal(Context context) {
@@ -105,9 +105,6 @@ final class LanguageModelPages implements Routes {
         if (server.isEmpty()) {
             show.accept(context, form(form, new LanguageModelForm.Step.Start()));
             return;
-        }
-        if (!server.equals(server().map(it -> new LlmEndpoint(it.address(), it.model(), it.key())))) {
-            models.examRunner().cancel();
         }
         models.settings().use(server.get());
         listed = Optional.empty();
@@ -158,16 +155,19 @@ final class LanguageModelPages implements Routes {
 
     private void test(Context context) {
         ConnectionTest result = models.test();
+        if (result.passed()) {
+            models.checkIfNew();
+        }
         show.accept(context, form(form().form(), new LanguageModelForm.Step.Tested(result)));
     }
 
     private void allow(Context context) {
         models.allow(FormParams.text(context, "server", LENGTH_MAX));
+        models.checkIfNew();
         context.redirect(PAGE, HttpStatus.SEE_OTHER);
     }
 
     private void turnOff(Context context) {
-        models.examRunner().cancel();
         models.turnOff();
         listed = Optional.empty();
         context.redirect(PAGE, HttpStatus.SEE_OTHER);

@@ -59,7 +59,7 @@
             <option value="">Choose one</option>
             @for(String model : listed.models())<option>${model}</option>@endfor
           </select>
-          <p id="model-about" class="hint-line">Pick a recent, general one. The exam will tell you whether it's good enough.</p>
+          <p id="model-about" class="hint-line">Pick a recent, general one. A short check will tell you whether it's good enough.</p>
         @endif
       </div>
       <div class="row"><button>Use this model</button></div>

@@ -2,7 +2,7 @@
 @param LanguageModelForm choice
 <div class="inside stack" id="model-setup">
   @if(choice.server().isPresent())
-    <form method="post" action="/setup/language-model/test" data-parts="model-setup" data-say="#tested" class="stack">
+    <form method="post" action="/setup/language-model/test" data-parts="model-setup language-model-note" data-say="#tested" class="stack">
       <div class="row">
         <b id="model-in-use">${choice.note()}</b>
         <button id="test-model">Test it</button>
@@ -22,7 +22,7 @@
       </form>
     @endif
     <form method="post" action="/setup/language-model/off" id="model-off" hidden></form>
-    @template.platform.modelclient.exam(exam = choice.exam().get(), address = "/setup/language-model/exam")
+    @template.platform.modelclient.check(check = choice.check().get(), address = "/setup/language-model/check")
     <details class="more" open="${choice.isChoosing()}">
       <summary>Use another model</summary>
       @template.platform.setup.choose-model(choice = choice)
@@ -36,8 +36,9 @@
   @endif
   <p class="${choice.server().filter(it -> !it.isOnThisMachine()).isPresent() ? "notice warn" : null}">
     <strong>What Onsite sends:</strong> with each message in a mock round or design interview, the exercise with its hints and expected approach, the conversation,
-    your code or drawing, and what the judge found in it. The tutor gets the same, or the text of the page you're on. For grading, Onsite sends
-    your answers, their transcripts, your code, and the notes that it judges them by. For advice, it adds the whole round, with your earlier drafts and drawings.
+    your code or drawing, and what the judge found in it. The tutor gets the same, or the text of the page you're on. For a debrief or the coach, Onsite sends
+    the whole round, with its transcripts, your earlier drafts and drawings, and what it measured. If you've agreed to automatic debriefs, it adds your two latest
+    debriefs of that kind, and tells the coach about your next interview.
     It sends the coding and design questions that you paste. If you ask it to, it also sends your résumé, or your files in an assisted round.
     In a practice negotiation, it only sends what you type.
     It never sends audio, reference code, or a later stage. ${choice.destination()}

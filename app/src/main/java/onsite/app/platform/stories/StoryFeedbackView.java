@@ -26,9 +26,12 @@ public record StoryFeedbackView(
 
     public static StoryFeedbackView of(Story story) {
         StoryFeedback feedback = StoryFeedback.of(story);
-        List<PartView> parts = Stream.of(StorySection.values())
-                .map(part -> part(story, feedback, part))
-                .toList();
+        Stream<PartView> told = story.told().stream()
+                .map(text -> new PartView("As you told it", "", HighlightedDiff.plain(text), List.of()));
+        Stream<PartView> sections = Stream.of(StorySection.values())
+                .filter(part -> story.told().isEmpty() || !story.part(part).isBlank())
+                .map(part -> part(story, feedback, part));
+        List<PartView> parts = Stream.concat(told, sections).toList();
         List<String> remarks = feedback.remarks().stream()
                 .filter(remark -> remark.part().isEmpty())
                 .map(StoryFeedback.Remark::text)

@@ -20,7 +20,6 @@ import onsite.app.platform.lessons.LessonEntries;
 import onsite.app.platform.practice.LessonProgress;
 import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.registry.ExerciseRegistry;
-import onsite.app.platform.rounds.ReadingView;
 import onsite.app.platform.store.JournalEntryKind;
 import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.PageLayout.Section;
@@ -110,10 +109,7 @@ public final class LessonPages implements Routes {
     private void open(UserContext user, Context context) {
         Lesson lesson = lesson(user, context);
         boolean isRead = context.formParam("read") != null;
-        if (user.pendingFollowUps(interview(lesson)).isEmpty()
-                || app.lessons(user).hasOpened(lesson)) {
-            record(user, lesson, isRead ? "" : LessonProgress.OPENED);
-        }
+        record(user, lesson, isRead ? "" : LessonProgress.OPENED);
         context.redirect(lesson.address() + (isRead ? "?all#read" : ""), HttpStatus.SEE_OTHER);
     }
 
@@ -215,12 +211,7 @@ public final class LessonPages implements Routes {
             int unfolded,
             Optional<LessonView.Ran> ran,
             Map<Integer, String> answers) {
-        Optional<ReadingView> pending =
-                lesson.id().is(Lesson.WORKED) ? user.pendingFollowUps(interview(lesson)) : Optional.empty();
-        if (pending.isPresent() && !app.lessons(user).hasOpened(lesson)) {
-            app.show(context, "study/lessons/withheld", lesson.title(), Section.PRACTICE, pending.get());
-            return;
-        }
+
         if (isSpoiler(user, lesson)) {
             app.show(context, "study/lessons/spoiler", lesson.title(), Section.PRACTICE, lesson);
             return;

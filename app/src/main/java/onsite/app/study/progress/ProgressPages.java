@@ -12,6 +12,7 @@ import java.time.temporal.TemporalAdjusters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -26,15 +27,17 @@ import onsite.app.platform.practice.DailyPracticeTotals;
 import onsite.app.platform.practice.DueCardQueue;
 import onsite.app.platform.practice.PracticeSnapshot;
 import onsite.app.platform.practice.PracticeSummary;
+import onsite.app.platform.rounds.DebriefStore;
 import onsite.app.platform.rounds.MedianStageDurations;
-import onsite.app.platform.rounds.RoundEntries;
-import onsite.app.platform.store.JournalEntry;
+import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.app.platform.web.Routes;
 import onsite.catalog.Decks;
+import onsite.coach.loop.InterviewSkillArea;
 import onsite.coach.memory.StudyDay;
+import onsite.debrief.Debrief;
+import onsite.debrief.HabitTrend;
 import onsite.exercise.text.HumanFormat;
-import onsite.rubrics.advice.HabitTrend;
 
 /// The Progress page: activity, retention, mistakes and readiness.
 public record ProgressPages(AppContext app, PerPersonCache<InterviewLoopReadiness> readiness) implements Routes {
@@ -75,8 +78,19 @@ public record ProgressPages(AppContext app, PerPersonCache<InterviewLoopReadines
     }
 
     private static List<HabitTrend> habits(UserContext user) {
-        return HabitTrend.of(user.journal().entries(RoundEntries.ADVICE).current().stream()
-                .collect(Collectors.toMap(JournalEntry::id, JournalEntry::body)));
+        Map<String, Debrief> debriefs = new DebriefStore(user.journal()).all();
+        List<HabitTrend.Read> read = new ArrayList<>();
+        for (RoundState round : user.practice().rounds().all()) {
+            Debrief debrief = debriefs.get(round.subject());
+            if (debrief != null
+                    && (debrief.level().isPresent() || !debrief.weaknesses().isEmpty())) {
+                read.add(new HabitTrend.Read(
+                        round.id().text(),
+                        InterviewSkillArea.of(round.plan().type()).name(),
+                        debrief.weaknesses()));
+            }
+        }
+        return HabitTrend.of(read);
     }
 
     private static List<ProgressView.Week> weeks(PracticeSnapshot remembered, LocalDate today) {

@@ -3,7 +3,7 @@ package onsite.app.study.progress;
 import java.util.List;
 import onsite.app.platform.practice.PracticeSummary;
 import onsite.app.platform.rounds.MedianStageDurations;
-import onsite.rubrics.advice.HabitTrend;
+import onsite.debrief.HabitTrend;
 
 /// The view model of the Progress page.
 ///
@@ -28,7 +28,6 @@ public record ProgressView(
         ReadinessView readiness,
         List<HabitTrend> habits,
         List<MedianStageDurations.OfRound> stages,
-
         int cards,
         int cardsThere) {
 

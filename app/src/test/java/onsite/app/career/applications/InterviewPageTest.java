@@ -221,21 +221,6 @@ class InterviewPageTest {
     }
 
     @Test
-    void endingARoundEarlyGetsNoAdviceOnPace() throws Exception {
-        welcome("meta", "screen", "2026-11-14");
-        String round = send(
-                send("/mocks", Map.of("company", "meta", "stage", "screen", "level", "mid")) + "/rounds/1", Map.of());
-        send(round + "/end", Map.of());
-        Element guess = page(round).expectFirst("form:has([name=grade], [name=guess], [name=vote])");
-        Element skip = guess.select("button").getLast();
-        send(guess.attr("action"), Map.of(skip.attr("name"), skip.val()));
-
-        assertThat(page(round).text())
-                .contains("You ended the round with time left for it.")
-                .doesNotContain("Ask at the start");
-    }
-
-    @Test
     void todayOffersToResumeAPausedRound() throws Exception {
         welcome("meta", "onsite", "2026-12-09");
         String loop = send("/mocks", Map.of("company", "meta", "stage", "onsite", "level", "mid"));

@@ -4,77 +4,61 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import onsite.app.OldRows;
-import onsite.app.platform.rounds.ReadingStore;
+import onsite.app.platform.rounds.DebriefStore;
 import onsite.app.platform.store.Store;
-import onsite.app.platform.text.RecordJson;
-import onsite.exercise.interview.Grade;
+import onsite.debrief.Debrief;
 import onsite.exercise.interview.Level;
-import onsite.rubrics.Answer;
-import onsite.rubrics.AnswerType;
-import onsite.rubrics.Exchange;
-import onsite.rubrics.Finding;
-import onsite.rubrics.Reader;
-import onsite.rubrics.Reading;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Up to format 226, a reader was asked about a story's team instead of its stakes, difficulty and ownership.
 class OldStoryReadingTest {
-    private static final Answer STORY = new Answer(
-            AnswerType.STORY,
-            "Story",
-            "",
-            Map.of(),
-            List.of(new Exchange(
-                    "Tell me about a time you fixed something.",
-                    "Last May, prices went stale. I gave each price a version, and refunds fell by half.")));
-    private static final Finding YES = new Finding(true, "Last May, prices went", "");
+    private static final List<String> MET = List.of("event", "own", "principle", "result", "reason", "lesson");
 
     @TempDir
     private Path home;
 
-    private Reading converted(Finding team) {
-        Map<String, Finding> findings = new HashMap<>();
-        STORY.questions()
-                .keySet()
-                .forEach(id ->
-                        findings.put(id, STORY.type().rubric().criterion(id).isPresent() ? YES : Finding.NO));
-        findings.keySet().removeAll(Set.of("ownership", "stakes", "difficulty", "size"));
-        findings.put("team", team);
-        var part = new Reading.Part(STORY, List.of(), findings, Optional.of(new Reader(Reader.Delivery.CHAT, "")));
-        var old = new Reading(
-                Level.SENIOR,
-                List.of(part),
-                new Reading.Attempt(0, "", ""),
-                true,
-                Optional.of(Grade.STRONG_YES),
-                Optional.empty(),
-                Optional.empty());
+    private Debrief converted(boolean team) {
+        String findings = Stream.concat(
+                        MET.stream().map(id -> finding(id, true)),
+                        Stream.of(finding("team", team), finding("org", team)))
+                .collect(Collectors.joining(","));
         try (Store store = Store.open(home.resolve("onsite.db"))) {
             new OldRows(store.journal())
-                    .add("reading", "story", RecordJson.write(old), Instant.EPOCH)
+                    .add("reading", "story/a", reading(findings), Instant.EPOCH)
                     .convert();
-            return store.journal()
-                    .entries(ReadingStore.KIND)
-                    .find("story")
-                    .orElseThrow()
-                    .body();
+            return new DebriefStore(store.journal()).find("story/a").orElseThrow();
         }
+    }
+
+    private static String reading(String findings) {
+        return """
+            {"level": "senior", "vote": "strong-yes", "parts": [{
+              "answer": {"type": "story", "title": "Story", "context": "", "notes": {}, "spoken": "", "code": "",
+                "conversation": [{"interviewer": "Tell me about a time you fixed something.",
+                  "candidate": "Last May, prices went stale. I gave each price a version, and refunds fell by half."}]},
+              "followUps": [], "findings": {%s}, "reader": {"delivery": "chat", "name": ""}}]}""".formatted(findings);
+    }
+
+    private static String finding(String id, boolean yes) {
+        return "\"%s\": {\"yes\": %s, \"quote\": \"%s\", \"why\": \"\"}"
+                .formatted(id, yes, yes ? "Last May, prices went" : "");
     }
 
     @Test
     void questionsThatNobodyAskedDontCountAgainstIt() {
-        assertThat(converted(YES).assessments().getFirst().vote()).isEqualTo(Grade.STRONG_YES);
+        Debrief debrief = converted(true);
+
+        assertThat(debrief.label()).isEqualTo("Strong yes");
+        assertThat(debrief.text()).contains(": Strong yes").doesNotContain("Missing");
     }
 
     @Test
     void theEarlierQuestionStillDecidesItsLevel() {
-        assertThat(converted(Finding.NO).fits()).isEqualTo(Level.MID);
+        assertThat(converted(false).lowerLevel()).contains(Level.MID);
     }
 }

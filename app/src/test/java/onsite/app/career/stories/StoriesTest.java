@@ -17,7 +17,7 @@ import onsite.app.PastedReadings;
 import onsite.app.RecordedVersion;
 import onsite.app.Server;
 import onsite.app.TestContext;
-import onsite.app.interview.reading.ScriptedReader;
+import onsite.app.interview.feedback.ScriptedReader;
 import onsite.app.platform.attempts.PracticeEntry;
 import onsite.app.platform.attempts.PracticeEntryLog;
 import onsite.app.platform.rounds.Transcript;
@@ -145,9 +145,11 @@ class StoriesTest {
         assertThat(bank())
                 .contains("This story has no feedback yet.", "Ownership Stale prices Not read yet", "all of them")
                 .doesNotContain("Good story");
-        assertThat(readings.request("story/" + id)).contains("value-ownership").doesNotContain("Stale prices");
+        assertThat(readings.request("story/" + id))
+                .contains("C1", "the candidate personally")
+                .doesNotContain("Stale prices");
 
-        readings.read("story/" + id, ScriptedReader.CONVINCED);
+        readings.read("story/" + id, ScriptedReader.grading("strong yes").closing("Confirmed: C1 [2]"));
         api.form("/stories/" + id, with("title", "Old prices"));
         assertThat(bank())
                 .contains("Ownership Old prices Good story", "1 good, 15 gaps", "Strong yes")
@@ -155,12 +157,12 @@ class StoriesTest {
 
         api.form("/stories/" + id, with("result", "The calls went on."));
         assertThat(bank()).contains("Not read yet").doesNotContain("Good story", "Strong yes");
-        readings.read("story/" + id, ScriptedReader.missing("value-ownership"));
+        readings.read("story/" + id, ScriptedReader.grading("yes").closing("Confirmed: none"));
         assertThat(bank()).contains("Ownership Stale prices Doesn’t show this", "1 weak, 15 gaps");
 
         api.form("/stories/" + id, with("action", "I thought it was stupid, so I stopped helping."));
-        readings.read("story/" + id, ScriptedReader.flagging("withdrawal"));
-        assertThat(bank()).contains("Ownership Stale prices No yes yet", "Red flag", "Strong no");
+        readings.read("story/" + id, ScriptedReader.grading("strong no").closing("Confirmed: C1 [2]"));
+        assertThat(bank()).contains("Ownership Stale prices No yes yet", "Strong no");
 
         api.form("/stories/" + id + "/remove", Map.of());
         assertThat(api.get("/read/story/" + id).statusCode()).isEqualTo(404);
@@ -173,8 +175,8 @@ class StoriesTest {
         String blank = write(Map.of("title", "Later", "answers", "ownership"));
         var readings = new PastedReadings(api);
 
-        assertThat(readings.request("story/" + id)).contains("affected how it ended");
-        readings.read("story/" + id, ScriptedReader.CONVINCED);
+        assertThat(readings.request("story/" + id)).doesNotContain("C1");
+        readings.read("story/" + id, ScriptedReader.grading("strong yes"));
 
         assertThat(bank()).contains("Strong yes", "25 topics without a story", "Ownership Later Write a story");
         assertThat(api.get("/read/story/" + blank).statusCode()).isEqualTo(404);
@@ -201,10 +203,11 @@ class StoriesTest {
             say(subject, began, "Zanzibar broke my build twice.");
             assertThat(api.get("/transcripts/" + subject + "/summary").body()).contains("/read/" + key);
 
-            new PastedReadings(api).read(key, ScriptedReader.CONVINCED);
+            new PastedReadings(api)
+                    .read(key, ScriptedReader.grading("strong yes").saying("Zanzibar was a fine example."));
             Document transcript = page("/transcripts/" + subject);
             assertThat(transcript.text()).contains("Strong yes");
-            assertThat(transcript.select("mark").eachText()).anyMatch(quote -> quote.startsWith("Zanzibar"));
+            assertThat(page("/read/" + key).select("#debrief-text").text()).contains("Zanzibar");
 
             api.form("/transcripts/" + subject + "/delete", Map.of());
             assertThat(api.get("/export.json").body()).doesNotContain("Zanzibar");
@@ -222,17 +225,14 @@ class StoriesTest {
         String round = session.replaceFirst(".*/", "");
         say(round, Instant.now(), "Timbuktu was a stupid project.");
         api.form(session + "/end", Map.of());
-        api.form(session + "/predict", Map.of("guess", "yes"));
-        String version = page("/read/round/" + round).select("[name=version]").val();
-        if (!version.isEmpty()) { // for the questions that it never got to
-            api.form("/read/round/" + round + "/follow-ups", Map.of("version", version));
-        }
-        new PastedReadings(api).read("round/" + round, ScriptedReader.flagging("contempt"));
+
+        new PastedReadings(api)
+                .read("round/" + round, ScriptedReader.grading("strong no").saying("You called Timbuktu stupid."));
         assertThat(api.get(session).body()).contains("Strong no", "Timbuktu");
 
         api.form("/transcripts/" + round + "/delete", Map.of());
 
-        assertThat(api.get(session).body()).contains("Strong no").doesNotContain("Timbuktu", "Ask a friend to check");
+        assertThat(api.get(session).body()).contains("Strong no").doesNotContain("Timbuktu");
         assertThat(api.get("/export.json").body()).doesNotContain("Timbuktu");
     }
 
@@ -394,7 +394,6 @@ class StoriesTest {
         String session = began.headers().firstValue("Location").orElseThrow().replace(server.address(), "");
         assertThat(api.get(session).body()).doesNotContain("your stories");
         api.form(session + "/end", Map.of());
-        api.form(session + "/predict", Map.of("guess", "yes"));
         assertThat(api.get(session).body()).contains("saved a story for this question yet.");
 
         var questions =

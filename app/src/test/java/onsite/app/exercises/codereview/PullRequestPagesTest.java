@@ -10,14 +10,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import onsite.app.ApiClient;
 import onsite.app.PastedReadings;
+import onsite.app.Patterns;
 import onsite.app.RecordedCandidate.MovedClock;
 import onsite.app.Server;
 import onsite.app.TestContent;
 import onsite.app.TestContext;
-import onsite.app.interview.advice.PracticeRounds;
-import onsite.app.interview.reading.ScriptedReader;
+import onsite.app.interview.debrief.PracticeRounds;
+import onsite.app.interview.feedback.ScriptedReader;
 import onsite.codebase.change.ChangeCatalog;
 import onsite.codebase.change.ChangeReview;
 import onsite.codebase.change.ChangeRound;
@@ -177,28 +180,87 @@ class PullRequestPagesTest {
 
     @Test
     void wordsAloneEarnPointsOnceTheyAreConfirmed() throws Exception {
-        Reviewer words = room -> {
+        String confirmed = roundOfWords();
+
+        assertThat(pages.page(confirmed).select("a.primary").attr("href")).isEqualTo("/read/" + subject(confirmed));
+        new PastedReadings(api).read(subject(confirmed), confirming(linesByClaim(confirmed)));
+
+        assertThat(finish(confirmed)).isEqualTo("20 of 20: Strong yes");
+        assertThat(pages.page(confirmed).text()).contains("A model confirmed that this names the fault.");
+    }
+
+    @Test
+    void aFriendsFormConfirmsAComment() throws Exception {
+        String address = roundOfWords();
+        List<Integer> lines = linesByClaim(address);
+        Map<String, String> fields = new HashMap<>(Map.of("grade", "yes"));
+        for (int claim = 0; claim < lines.size(); claim++) {
+            fields.put("claim-" + claim, lines.get(claim).toString());
+        }
+
+        pages.submit(friendsForm(address).expectFirst("form[action$=/friend]"), fields);
+
+        assertThat(finish(address)).isEqualTo("20 of 20: Strong yes");
+        assertThat(pages.page(address).text())
+                .contains("A friend's form on this computer confirmed that this names the fault.");
+    }
+
+    @Test
+    void wordsThatNobodyConfirmedEarnNothing() throws Exception {
+        var chat = new PastedReadings(api);
+        String skipped = roundOfWords();
+        String rejected = roundOfWords();
+        chat.read(subject(rejected), ScriptedReader.grading("strong yes").closing("Confirmed: none"));
+        String flattered = roundOfWords();
+        chat.read(subject(flattered), confirming(linesByClaim(flattered)).flattering());
+        String misquoted = roundOfWords();
+        List<Integer> questions =
+                linesByClaim(misquoted).stream().map(line -> line - 1).toList();
+        chat.read(subject(misquoted), confirming(questions));
+        String onlyGraded = roundOfWords();
+        pages.submit(friendsForm(onlyGraded).expectFirst("form[action$=/friend]"), Map.of("grade", "strong-yes"));
+
+        for (String address : List.of(skipped, rejected, flattered, misquoted, onlyGraded)) {
+            assertThat(finish(address)).matches(".*: (No|Strong no)");
+            assertThat(pages.page(address).text()).doesNotContain("confirmed that this names");
+        }
+    }
+
+    /// Blocks each faulty change with a comment that has no proof.
+    private static String roundOfWords() throws Exception {
+        return round(room -> {
             if (!room.change().faults().isEmpty()) {
                 room.block(room.firstLine(), "This breaks one of the rules.", "");
                 assertThat(api.get("/read/" + subject(room.address())).statusCode())
                         .isEqualTo(404);
             }
-        };
-        String confirmed = round(words);
-        String rejected = round(words);
-        String skipped = round(words);
+        });
+    }
 
-        assertThat(pages.page(confirmed).select("a.primary").attr("href")).isEqualTo("/read/" + subject(confirmed));
-        new PastedReadings(api).read(subject(confirmed), ScriptedReader.CONVINCED);
-        new PastedReadings(api).read(subject(rejected), ScriptedReader.missing("names"));
-        for (String address : List.of(confirmed, rejected, skipped)) {
-            pages.submit(pages.page(address).expectFirst("main form"), Map.of());
-        }
+    private static Document friendsForm(String address) throws Exception {
+        return pages.page("/read/" + subject(address) + "/friend");
+    }
 
-        assertThat(result(confirmed)).isEqualTo("20 of 20: Strong yes");
-        assertThat(pages.page(confirmed).text()).contains("A model confirmed that this names the fault.");
-        assertThat(List.of(result(rejected), result(skipped)))
-                .allMatch(each -> each.endsWith("No") || each.endsWith("Strong no"));
+    /// For each claim, the line of the comment on its pull request. Each comment follows a line that says where it is.
+    private static List<Integer> linesByClaim(String address) throws Exception {
+        List<String> changes = friendsForm(address).select("label[for^=claim-]").eachText().stream()
+                .map(claim -> Patterns.find("“(.*?)”", claim))
+                .toList();
+        List<String> commented = changes.stream().distinct().toList();
+        assertThat(commented).isNotEmpty();
+        return changes.stream().map(name -> 2 * commented.indexOf(name) + 2).toList();
+    }
+
+    private static ScriptedReader confirming(List<Integer> lines) {
+        return ScriptedReader.grading("yes")
+                .closing(IntStream.range(0, lines.size())
+                        .mapToObj(i -> "C%d [%d]".formatted(i + 1, lines.get(i)))
+                        .collect(Collectors.joining(", ", "Confirmed: ", "")));
+    }
+
+    private static String finish(String address) throws Exception {
+        pages.submit(pages.page(address).expectFirst("main form"), Map.of());
+        return result(address);
     }
 
     private static String subject(String address) {

@@ -18,13 +18,14 @@ import onsite.app.RecordedVersion;
 import onsite.app.Server;
 import onsite.app.TestContent;
 import onsite.app.TestContext;
-import onsite.app.interview.reading.ScriptedReader;
+import onsite.app.interview.feedback.ScriptedReader;
 import onsite.app.platform.command.CommandContext;
 import onsite.app.platform.store.PersonId;
 import onsite.app.platform.store.Store;
 import onsite.app.platform.store.SubmissionId;
 import onsite.incident.drill.DrillCatalog;
 import onsite.incident.drill.IncidentSignal;
+import org.jsoup.Jsoup;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -138,8 +139,8 @@ class DrillTest {
                         "At 10:00:30: In the last 10 seconds, 30 of 60 checkouts failed.",
                         "Next update in 5 minutes.")
                 .containsOnlyOnce("Everything is fine.");
-        readings.read(subject, ScriptedReader.flagging("misinformation"));
-        assertThat(page(shift)).contains("What you wrote: Strong no", "A false report", "counts it as partly solved");
+        readings.read(subject, ScriptedReader.grading("strong no"));
+        assertThat(page(shift)).contains("What you wrote: Strong no", "counts it as partly solved");
 
         post(shift + "/postmortem", Map.of("cause", "orders-2 had an old key."));
         assertThat(page(shift)).contains("What you wrote: not graded yet");
@@ -159,7 +160,7 @@ class DrillTest {
     }
 
     @Test
-    void aConversationIsAMockRoundWhoseResultWaitsForAGuess() throws Exception {
+    void aConversationIsAMockRoundWhoseResultAReaderDoesNotChange() throws Exception {
         String room = post(post("/mocks/single", Map.of("type", "incident")), Map.of());
         IncidentSignal decisive =
                 DrillCatalog.read(TestContent.FEW).drills().values().iterator().next().signals().stream()
@@ -172,14 +173,14 @@ class DrillTest {
         post(room + "/talk/cause", CAUSE);
         post(room + "/talk/say", Map.of("text", "I would hope for the best."));
         post(room + "/talk/end", Map.of());
-        assertThat(page(room)).contains("Would they hire you?").doesNotContain("of 20");
-        post(room + "/talk/guess", Map.of("guess", "yes"));
         assertThat(page(room))
-                .contains("of 20: Yes", "You removed the cause.", "take out orders-2", "You asked for 1 of");
-        assertThat(page("/mocks")).contains("of 20");
+                .contains(
+                        "That's a yes.", " of 20", "You removed the cause.", "take out orders-2", "You asked for 1 of");
+        assertThat(Jsoup.parse(api.get("/mocks").body()).select("#debriefs").text())
+                .contains("Yes");
 
-        new PastedReadings(api).read("shift/" + room.replaceFirst(".*/", ""), ScriptedReader.flagging("falsehood"));
-        assertThat(page(room)).contains("of 20: Yes", "Follow-up question 1", "Strong no");
+        new PastedReadings(api).read("shift/" + room.replaceFirst(".*/", ""), ScriptedReader.grading("strong no"));
+        assertThat(page(room)).contains("That's a yes.", "Strong no");
     }
 
     @Test
@@ -188,8 +189,7 @@ class DrillTest {
         post(room + "/talk/do", Map.of("words", "set key of orders to 7"));
         post(room + "/talk/cause", CAUSE);
         post(room + "/talk/end", Map.of());
-        post(room + "/talk/guess", Map.of("guess", "yes"));
-        assertThat(page(room)).contains("13 of 20: No");
+        assertThat(page(room)).contains("That's a no.", "Points 13 of 20");
     }
 
     @Test

@@ -79,7 +79,6 @@ final class LevelsTest {
 
     private static String debrief(String round) throws Exception {
         api.form(round + "/end", Map.of());
-        api.form(round + "/predict", Map.of("guess", "yes"));
         return api.get(round).body();
     }
 
@@ -112,7 +111,7 @@ final class LevelsTest {
         assertThat(Jsoup.parse(failed).select("#wrong-call code").text()).startsWith("bestSellers(");
 
         assertThat(debrief(round))
-                .contains("You passed 1 of 4 levels.", "It still failed after 1 submission.", "6 of 20: No");
+                .contains("You passed 1 of 4 levels.", "It still failed after 1 submission.", "6 of 20", "a no.");
     }
 
     @Test

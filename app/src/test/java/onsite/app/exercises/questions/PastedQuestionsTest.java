@@ -16,16 +16,13 @@ import onsite.app.RecordedCandidate.MovedClock;
 import onsite.app.Server;
 import onsite.app.TestContent;
 import onsite.app.TestContext;
-import onsite.app.interview.reading.ScriptedReader;
+import onsite.app.interview.feedback.ScriptedReader;
 import onsite.app.platform.answers.QuestionFinder;
 import onsite.app.platform.modelclient.ChatServer;
 import onsite.app.platform.pasted.PastedQuestion;
-import onsite.app.platform.rounds.ReadingStore;
 import onsite.app.platform.store.Store;
 import onsite.app.platform.store.erasure.Erasable;
 import onsite.exercise.interview.Question;
-import onsite.rubrics.AnswerType;
-import onsite.rubrics.Reading;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.jsoup.nodes.Element;
@@ -121,7 +118,6 @@ class PastedQuestionsTest {
     private void finish(String round) throws Exception {
         clock.pass(Duration.ofMinutes(6));
         send(round + "/end", Map.of());
-        api.form(round + "/predict", Map.of("guess", "yes"));
         clock.pass(Duration.ofMinutes(6));
     }
 
@@ -268,12 +264,9 @@ class PastedQuestionsTest {
         finish(round);
         String subject = round.replace("/interview/session/", "round/");
         var readings = new PastedReadings(api);
-        readings.read(subject, ScriptedReader.CONVINCED);
-        Reading reading =
-                new ReadingStore(server.store().journal()).find(subject).orElseThrow();
-        assertThat(reading.parts()).extracting(part -> part.answer().type()).containsExactly(AnswerType.ANSWER);
-        assertThat(reading.vote())
-                .hasValueSatisfying(vote -> assertThat(vote.isForHiring()).isTrue());
+        assertThat(readings.request(subject)).contains("not for a story");
+        readings.read(subject, ScriptedReader.grading("yes"));
+        assertThat(page(round).select("#outcome").text()).isEqualTo("Yes.");
 
         String form = question.replace("/questions/", "/paste/");
         assertThat(page(form).select("[name=kind][checked]").val()).isEqualTo("opinion");

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
 import onsite.app.ApiClient;
+import onsite.app.PastedReadings;
 import onsite.app.RecordedVersion;
 import onsite.app.Server;
 import onsite.app.TestContext;
@@ -62,14 +63,13 @@ class QuestionRoundTest {
         return round;
     }
 
-    private static String reading(String round) throws Exception {
+    private static String request(String round) throws Exception {
         post(round + "/end", Map.of());
-        post(round + "/predict", Map.of("guess", "no"));
-        return page(round.replace("/interview/session/", "/read/round/"));
+        return new PastedReadings(api).request(round.replace("/interview/session/", "round/"));
     }
 
     @Test
-    void onlyTheStoryReachesTheReader() throws Exception {
+    void neitherTheIntroductionNorTheClosingQuestionsReachTheReader() throws Exception {
         String round = introduced();
         assertThat(say(round, "Give me a moment.")).contains("take your time");
         assertThat(say(round, "Can I use an example from school?")).contains("Any real example");
@@ -78,11 +78,12 @@ class QuestionRoundTest {
         assertThat(say(round, "Say that again?")).contains("did you do yourself?");
         assertThat(say(round, "Can we move on?")).contains("What would you like to ask me?");
         assertThat(say(round, "How big is your team?")).contains("practice interviewer");
+        say(round, "I forgot to mention that I wrote the fix myself.");
         assertThat(say(round, "No, thanks.")).contains("You can end the round.");
 
-        assertThat(reading(round))
-                .contains("I was stuck until")
-                .doesNotContain("bakery", "Give me a moment", "from school", "How big is", "about yourself");
+        assertThat(request(round))
+                .contains("I was stuck until", "I wrote the fix myself")
+                .doesNotContain("bakery", "How big is", "like to ask me", "about yourself");
     }
 
     @Test
@@ -102,7 +103,7 @@ class QuestionRoundTest {
                 .group(1);
         assertThat(say(round, "We shipped late. The cache was stale.", Map.of("correct", seq)))
                 .contains("did you do yourself?");
-        assertThat(reading(round)).contains("The cache was stale.").doesNotContain("The cash");
+        assertThat(request(round)).contains("The cache was stale.").doesNotContain("The cash");
     }
 
     @Test

@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import onsite.app.ApiClient;
 import onsite.app.PastedReadings;
@@ -20,12 +19,9 @@ import onsite.app.RecordedCandidate.MovedClock;
 import onsite.app.Server;
 import onsite.app.TestContent;
 import onsite.app.TestContext;
-import onsite.app.interview.advice.AdviceEntries;
-import onsite.app.interview.reading.ScriptedReader;
+import onsite.app.interview.feedback.ScriptedReader;
 import onsite.app.platform.modelclient.ChatServer;
 import onsite.app.platform.text.RecordJson;
-import onsite.rubrics.Reader;
-import onsite.rubrics.advice.Coaching;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.AfterEach;
@@ -197,7 +193,7 @@ class ResumePagesTest {
         assertNowhere("Quokka");
     }
 
-    /// Leaves the lines in a conversation, a reading, a model's advice and a day's list.
+    /// Leaves the lines in a conversation, a debrief and a day's list.
     private String playRound(Document lines) throws Exception {
         String round = begin(lines);
         page(round);
@@ -212,19 +208,8 @@ class ResumePagesTest {
         clock.pass(Duration.ofMinutes(20));
         page(post(round + "/end", Map.of()));
         String id = round.replace("/interview/session/", "");
-        new PastedReadings(api).read("round/" + id, ScriptedReader.CONVINCED);
-        server.store()
-                .journal()
-                .entries(AdviceEntries.COACHING)
-                .put(
-                        id,
-                        new Coaching(
-                                "You know Quokka well.",
-                                Optional.empty(),
-                                List.of(),
-                                List.of(),
-                                new Reader(Reader.Delivery.CHAT, "")),
-                        clock.instant());
+        new PastedReadings(api)
+                .read("round/" + id, ScriptedReader.grading("yes").saying("You know Quokka well."));
         assertThat(page(round).text()).contains("You know Quokka well.");
         post(
                 "/welcome",
@@ -287,7 +272,7 @@ class ResumePagesTest {
         assertNowhere("Quokka", "Wombat");
         assertThat(page(round).text()).contains(ANSWER).doesNotContain("Quokka", "Wombat");
         assertThat(page(round).select("h1").text()).isEqualTo(grade);
-        for (String path : List.of("/mocks", "/progress", "/today", "/plan", round + "/advice")) {
+        for (String path : List.of("/mocks", "/progress", "/today", "/plan")) {
             assertThat(page(path).text()).as(path).doesNotContain("Quokka", "Wombat");
         }
     }

@@ -82,9 +82,9 @@ final class SqlTest {
                     Files.readString(TestContent.FEW.resolve("sql/" + slug + "/submissions/accepted/Solution.sql"));
             api.post("/api/v1/submissions", ApiClient.body("sql:" + slug, "sql", source));
             api.form(round + "/end", Map.of());
-            api.form(round + "/predict", Map.of("guess", "yes"));
 
-            assertThat(api.get(round).body()).contains("Your code is right.", "The third hint gave it away.");
+            assertThat(api.get(round).body())
+                    .contains("Accepted in", "The third hint gave it away.", "it counts as a no");
         }
     }
 

@@ -120,7 +120,6 @@ final class SquashTest {
 
     private static String debrief(String round) throws Exception {
         api.form(round + "/end", Map.of());
-        api.form(round + "/predict", Map.of("guess", "yes"));
         return api.get(round).body();
     }
 
@@ -214,7 +213,7 @@ final class SquashTest {
         assertThat(api.get(PAGE).body()).contains("You haven't changed anything yet.", "when your mock round is over");
         assertThat(api.get(DRAFT).statusCode()).isEqualTo(409);
         assertThat(send("submissions", body(fixed()), "AC")).contains("All 13 tests passed.");
-        assertThat(debrief(round)).contains("Your code is right.").doesNotContain("The last hint");
+        assertThat(debrief(round)).contains("Accepted in", "it counts as a yes").doesNotContain("gave it away");
         assertThat(api.get(DRAFT).body()).contains("return list(payments)");
         assertThat(api.get(PAGE).body()).contains("Solved", "consumed only once", "Close, but wrong");
     }
@@ -228,7 +227,7 @@ final class SquashTest {
         }
         send("submissions", body(fixed()), "AC");
 
-        assertThat(debrief(round)).contains("The third hint gave it away.");
+        assertThat(debrief(round)).contains("The third hint gave it away.", "it counts as a no");
     }
 
     private void anExportHasTheDraftWithItsTests() throws Exception {

@@ -19,7 +19,7 @@ import onsite.app.PastedReadings;
 import onsite.app.RecordedVersion;
 import onsite.app.Server;
 import onsite.app.TestContext;
-import onsite.app.interview.reading.ScriptedReader;
+import onsite.app.interview.feedback.ScriptedReader;
 import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.RoundPlan;
 import onsite.app.platform.store.SessionId;
@@ -73,6 +73,10 @@ class DesignPagesTest {
         return RecordedVersion.readable(api.get(address).body());
     }
 
+    private static String select(String address, String selector) throws Exception {
+        return Jsoup.parse(api.get(address).body()).select(selector).text();
+    }
+
     private static String begin() throws Exception {
         String room = post("/design/url-shortener", Map.of("level", "junior"));
         post(room + "/go", Map.of("step", "estimate"));
@@ -85,7 +89,7 @@ class DesignPagesTest {
         return Double.parseDouble(links.group(1).replace(",", ""));
     }
 
-    /// The key of the reading that a debrief links to.
+    /// The key of the subject that a debrief links to.
     private static String subject(String room) throws Exception {
         Matcher link =
                 Pattern.compile("/read/(round/\\w+)").matcher(api.get(room).body());
@@ -148,47 +152,35 @@ class DesignPagesTest {
         post(room + "/say", Map.of("text", "The other machine takes over."));
         post(room + "/note", Map.of("api", "DELETE /everything"));
         post(room + "/note", Map.of("data", "One Excel sheet"));
-        // Other tests leave their scores on this page.
-        int partsBetweenScores = page("/mocks").split("of 20", -1).length;
         post(room + "/end", Map.of());
-        assertThat(page(room)).contains("Would they hire you?").doesNotContain("of 20");
-        assertThat(page("/mocks").split("of 20", -1)).hasSize(partsBetweenScores);
-        assertThat(page("/design/url-shortener")).doesNotContain("11 of 20");
-
-        post(room + "/guess", Map.of("guess", "strong-yes"));
-        post("/read/" + subject(room) + "/waive", Map.of());
-        assertThat(page("/mocks")).contains("11 of 20, not graded yet");
-        assertThat(page(room))
-                .contains(
-                        "11 of 20, not graded yet",
-                        "Even perfect answers couldn't make this a yes.",
-                        "You guessed strong yes.",
-                        "× 500 B × 1,825 =",
-                        "Fix my design");
-        assertThat(page("/design/url-shortener")).contains("11 of 20").doesNotContain("11 of 20:");
+        assertThat(select(room, "#standing")).isEqualTo("It has no grade until somebody reads it.");
+        assertThat(page(room)).contains("× 500 B × 1,825 =").doesNotContain("of 20", "Fix my design");
+        assertThat(page("/design/url-shortener")).doesNotContain("of 20");
+        String facts = select(room, "#facts");
 
         assertThat(post(room + "/choose", Map.of("id", "shard", "text", "I'm not sure")))
                 .endsWith("#practice");
-        assertThat(page(room)).contains("You chose “I'm not sure.”", "11 of 20, not graded yet");
+        assertThat(page(room)).contains("You chose “I'm not sure.”");
+        assertThat(select(room, "#facts")).isEqualTo(facts).contains("Peak load");
 
         var readings = new PastedReadings(api);
         String subject = subject(room);
         assertThat(readings.request(subject))
-                .contains("DELETE /everything", "One Excel sheet", "The other machine takes over.");
-        readings.read(subject, ScriptedReader.missing("errors", "store", "mechanism", "cost"));
-        assertThat(page(room))
-                .as("a junior needs none of these")
-                .contains("Tables and keys", "Deep dive: lost machine")
-                .doesNotContain("not graded yet");
+                .contains(
+                        "DELETE /everything", "One Excel sheet", "The other machine takes over.", "for a junior role");
+        readings.read(subject, ScriptedReader.grading("no"));
+        assertThat(select(room, "#outcome")).isEqualTo("No.");
+        String debriefs = select("/mocks", "#debriefs");
 
         String repair = post(room + "/fix", Map.of("dive", "hot-link"));
         post(repair + "/end", Map.of());
-        assertThat(page(repair)).contains("A repair isn't graded", "Your design survived every fault.");
-        assertThat(page("/mocks")).doesNotContain(" of 20");
+        assertThat(page(repair)).contains("A repair gets no grade.", "Your design handled the peak load");
+        assertThat(select("/mocks", "#debriefs")).isNotEmpty().isEqualTo(debriefs);
+        assertThat(select(room, "#outcome")).isEqualTo("No.");
     }
 
     @Test
-    void aGuessedLoadCostsItsPointAndTheDesignStillCounts() throws Exception {
+    void aGuessedLoadIsReportedAndTheDesignIsStillMeasured() throws Exception {
         String room = begin();
         long guess = Math.round(links(room) * 101 / 86_400 * 2 * 0.67);
         post(room + "/estimate", Map.of("id", "requests", "text", guess + " * 1"));
@@ -196,11 +188,8 @@ class DesignPagesTest {
         assertThat(page(room)).contains("Done designing");
         post(room + "/draw", Map.of("text", SOUND));
         post(room + "/end", Map.of());
-        post(room + "/guess", Map.of("guess", "yes"));
         assertThat(page(room))
-                .contains(
-                        "didn't derive it from this interview's numbers",
-                        "It keeps working if any one machine goes down.")
+                .contains("Requests at peak: your sheet has", "Your design keeps working if any one machine goes down.")
                 .doesNotContain("Only your estimates count");
     }
 
@@ -387,8 +376,7 @@ class DesignPagesTest {
         }
         post(room + "/note", Map.of("api", "POST /links", "data", "links, by code"));
         post(room + "/end", Map.of());
-        post(room + "/guess", Map.of("guess", "yes"));
-        new PastedReadings(api).read(subject(room), ScriptedReader.missing());
+        new PastedReadings(api).read(subject(room), ScriptedReader.grading("yes"));
 
         assertThat(page(room))
                 .contains(
@@ -396,8 +384,9 @@ class DesignPagesTest {
                         "Nudge, counted as a hint Look at the reads.",
                         "Hint Add a spare machine.",
                         "Hint Key the table by its code.",
-                        "You took 3 hints.",
-                        "No You guessed yes. To get a yes, you need to get by with at most two hints.");
+                        "Hints 3");
+        assertThat(select(room, "#outcome")).isEqualTo("No.");
+        assertThat(select(room, "#capped")).contains("You took 3 hints.");
     }
 
     private static void help(String room, String words, int level) throws Exception {
@@ -407,21 +396,20 @@ class DesignPagesTest {
     }
 
     @Test
-    void strongAnswersCannotBePastedIntoTheFollowUps() throws Exception {
+    void strongAnswersOpenOnceTheWordsAreFinal() throws Exception {
         String room = drawn(SOUND);
         post(room + "/note", Map.of("api", "REST", "data", "some tables"));
-        post(room + "/end", Map.of());
-        post(room + "/guess", Map.of("guess", "yes"));
-        String[] answers = {
-            "next to strong ones", "block of numbers", "A design that holds up", "Practice: how", "Fix my design"
-        };
-        assertThat(page(room))
-                .contains("Show the advice now")
-                .doesNotContain(answers)
-                .doesNotContain("Read a worked design");
+        String[] answers = {"next to strong ones", "block of numbers", "A design that holds up", "Practice: how"};
+        assertThat(page(room)).doesNotContain(answers);
 
-        post("/read/" + subject(room) + "/waive", Map.of());
+        post(room + "/end", Map.of());
         assertThat(page(room)).contains(answers);
+
+        api.form(room + "/note", Map.of("api", "Copied from the debrief"));
+        api.form(room + "/say", Map.of("text", "Copied from the debrief"));
+        assertThat(new PastedReadings(api).request(subject(room)))
+                .contains("some tables")
+                .doesNotContain("Copied from");
     }
 
     @Test
@@ -453,8 +441,9 @@ class DesignPagesTest {
         String room = post("/design/url-shortener?round=" + round.text(), Map.of());
         post(room + "/note", Map.of("api", "POST /links"));
         post(room + "/end", Map.of());
-        post(room + "/guess", Map.of("guess", "yes"));
-        assertThat(page(room)).contains("open after this round").doesNotContain("next to strong ones");
+        assertThat(page(room))
+                .contains("open after this round")
+                .doesNotContain("next to strong ones", "A design that holds up", "Read a worked design");
 
         post("/interview/session/" + round.text() + "/end", Map.of());
 
@@ -490,18 +479,16 @@ class DesignPagesTest {
         post(room + "/run", Map.of("errors", "0", "latency", "25"));
         post(room + "/say", Map.of("text", "The other machine takes over."));
         post(room + "/end", Map.of());
-        post(room + "/guess", Map.of("guess", "yes"));
 
-        post("/read/" + subject(room) + "/waive", Map.of());
         var readings = new PastedReadings(api);
         String request = readings.request(subject(room));
-        readings.read(subject(room), ScriptedReader.missing());
+        readings.read(subject(room), ScriptedReader.grading("yes"));
         assertThat(request)
                 .contains(
-                        "links, product: postgres; tables: links(code, url); shard key: code; shards: 2",
-                        "web → links: insert, or fail",
-                        "/links",
-                        "Drawn, but not simulated: ZooKeeper")
+                        "links [database] (product: postgres; shard key: code; shards: 2; tables: links(code, url))",
+                        "web → links (label: insert, or fail)",
+                        "Note: <b>POST</b> /links",
+                        "ZooKeeper [other]")
                 .doesNotContain("[4321", "they changed it to");
     }
 
@@ -526,10 +513,7 @@ class DesignPagesTest {
     void anInterviewWithoutAVoteDoesntPromiseOne() throws Exception {
         String room = begin();
         post(room + "/end", Map.of());
-        post(room + "/guess", Map.of("guess", "yes"));
-        assertThat(page(room))
-                .contains("gets no grade", "What to work on")
-                .doesNotContain("still get a vote", "Skip the follow-ups", "Show the advice now");
+        assertThat(page(room)).contains("gets no grade").doesNotContain("until somebody reads");
     }
 
     @Test

@@ -150,12 +150,8 @@ class LeadingADesignTest {
         post("/go", Map.of("step", "deep-dive"));
         post("/run", Map.of("errors", "0", "latency", "25"));
         post("/end", Map.of());
-        String reading = post("/guess", Map.of("guess", "yes"))
-                .expectFirst("a[href^=/read/]")
-                .attr("href");
-        api.form(reading + "/waive", Map.of());
-        assertThat(Jsoup.parse(api.get(room).body()).expectFirst("#score").text())
-                .contains("No")
-                .doesNotContain("es");
+        assertThat(Jsoup.parse(api.get(room).body()).expectFirst("#result").text())
+                .contains("It has no grade until somebody reads it.")
+                .doesNotContainIgnoringCase("yes");
     }
 }

@@ -39,7 +39,6 @@ import onsite.systemdesign.WalkthroughQuiz;
 import onsite.systemdesign.estimates.EstimateGrader;
 import onsite.systemdesign.faults.DesignSimulator;
 import onsite.systemdesign.faults.SimulationOutcome;
-import onsite.systemdesign.grading.DesignScorecard;
 import onsite.systemdesign.session.DesignInterviewer;
 import onsite.systemdesign.session.DesignPhase;
 import onsite.systemdesign.session.DesignSession;
@@ -242,9 +241,9 @@ class OldInterviewsTest {
                 .goes("deep-dive");
     }
 
-    private static ScoreRow row(SessionScore score, DesignScorecard.Topic topic) {
+    private static ScoreRow row(SessionScore score, String name) {
         return score.rows().stream()
-                .filter(row -> row.name().equals(topic.label()))
+                .filter(row -> row.name().equals(name))
                 .findFirst()
                 .orElseThrow();
     }
@@ -326,9 +325,9 @@ class OldInterviewsTest {
                 .prepares()
                 .score();
 
-        assertThat(row(score, DesignScorecard.Topic.QUESTIONS).points()).isZero();
-        assertThat(row(score, DesignScorecard.Topic.ESTIMATES).points()).isEqualTo(2);
-        assertThat(row(score, DesignScorecard.Topic.ESTIMATES).measured()).contains("3M × 500 B × 1,825 = 2.74 TB");
+        assertThat(row(score, "Questions").points()).isZero();
+        assertThat(row(score, "Estimates").points()).isEqualTo(2);
+        assertThat(row(score, "Estimates").measured()).contains("3M × 500 B × 1,825 = 2.74 TB");
     }
 
     @Test

@@ -18,13 +18,12 @@ import onsite.app.RecordedVersion;
 import onsite.app.Server;
 import onsite.app.TestContext;
 import onsite.app.TestGroup;
-import onsite.app.interview.reading.ScriptedReader;
+import onsite.app.interview.feedback.ScriptedReader;
 import onsite.app.platform.modelclient.ChatServer;
 import onsite.app.platform.pasted.PastedDesign;
 import onsite.app.platform.store.erasure.Erasable;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
-import org.jsoup.nodes.Element;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -144,8 +143,11 @@ class PastedDesignsTest {
         Document rest = page.clone();
         assertThat(rest.select("#unsimulated").remove()).hasSize(1);
 
-        rest.select("#coaching").remove(); // it's about what Onsite can't measure
-        assertThat(rest.select("main").text()).isNotEmpty().doesNotMatch(MEASURED);
+        assertThat(rest.select("#facts dt").eachText()).isSubsetOf("Result", "Hints");
+        rest.select("#facts-title, #readers").remove(); // they're the same for every kind of round
+        assertThat(rest.select("main").text().replace("Onsite doesn't simulate a question that you bring.", ""))
+                .isNotEmpty()
+                .doesNotMatch(MEASURED);
     }
 
     private void explain(String room) throws Exception {
@@ -159,13 +161,12 @@ class PastedDesignsTest {
 
     private Document finish(String room) throws Exception {
         clock.pass(Duration.ofMinutes(20));
-        send(room + "/end", Map.of("review", "yes"));
-        return page(send(room + "/guess", Map.of("guess", "yes")));
+        return page(send(room + "/end", Map.of("review", "yes")));
     }
 
-    /// @return the subject of its reading
+    /// @return the subject of its debrief
     private static String subject(Document debrief) {
-        return debrief.expectFirst("a[href^=/read/]").attr("href").replace("/read/", "");
+        return debrief.expectFirst("a[href$=/friend]").attr("href").replaceAll("^/read/|/friend$", "");
     }
 
     @Test
@@ -198,18 +199,19 @@ class PastedDesignsTest {
 
         Document unread = finish(room);
         assertClaimsNoMeasurement(unread);
-        assertThat(unread.select("#outcome").text()).startsWith("Not graded yet.");
-        assertThat(unread.select("#verdict")).isEmpty();
+        assertThat(unread.select("#standing").text()).isEqualTo("It has no grade until somebody reads it.");
 
         var chat = new PastedReadings(api);
         assertThat(chat.request(subject(unread)))
-                .contains("Their final drawing", "operations: {kind: database}", SCALE);
-        chat.read(subject(unread), ScriptedReader.CONVINCED);
+                .contains(
+                        "Nothing has simulated or checked the drawing.",
+                        "operations [database]",
+                        "editor → operations",
+                        SCALE);
+        chat.read(subject(unread), ScriptedReader.grading("yes"));
         Document read = page(room);
-        assertThat(read.select("#verdict").text()).containsIgnoringCase("yes");
-        assertThat(read.text())
-                .contains("Your design and drawing", "Tables and keys", "You brought this question yourself.")
-                .doesNotContain("of 20");
+        assertThat(read.select("#outcome").text()).isEqualTo("Yes.");
+        assertThat(read.text()).contains("You brought this question yourself.").doesNotContain("of 20");
         assertThat(page("/mocks").text()).contains(QUESTION).doesNotContain("of 20");
     }
 
@@ -219,10 +221,10 @@ class PastedDesignsTest {
         assertThat(say(room, "How many users do we have?")).endsWith("Assume a number, and state it.");
         explain(room);
         Document unread = finish(room);
-        new PastedReadings(api).read(subject(unread), ScriptedReader.CONVINCED);
+        new PastedReadings(api).read(subject(unread), ScriptedReader.grading("yes"));
 
-        assertThat(page(room).select("#verdict").text()).isEqualTo("No.");
-        assertThat(page(room).select("#outcome").text()).startsWith("You didn't draw a design.");
+        assertThat(page(room).select("#outcome").text()).isEqualTo("No.");
+        assertThat(page(room).select("#capped").text()).contains("You didn't draw a design.");
     }
 
     @Test
@@ -231,11 +233,8 @@ class PastedDesignsTest {
         send(room + "/draw", Map.of("text", DRAWING));
         Document debrief = finish(room);
 
-        assertThat(debrief.select("#result, #score").text()).doesNotContainIgnoringCase("yes");
-        Element skip = debrief.expectFirst("form:has(button:contains(Show the advice now))");
-        Map<String, String> fields = new HashMap<>();
-        skip.select("[name]").forEach(field -> fields.put(field.attr("name"), field.val()));
-        send(skip.attr("action"), fields);
+        assertThat(debrief.select("#result").text()).doesNotContainIgnoringCase("yes");
+
         assertThat(page(room).text()).doesNotContain("needs fixing");
         assertThat(api.form(room + "/fix", Map.of()).statusCode()).isBetween(400, 422);
     }
@@ -248,7 +247,7 @@ class PastedDesignsTest {
         String before = String.valueOf(clock.instant().plusSeconds(30).toEpochMilli());
         explain(room);
         String subject = subject(finish(room));
-        new PastedReadings(api).read(subject, ScriptedReader.CONVINCED);
+        new PastedReadings(api).read(subject, ScriptedReader.grading("yes"));
         page(room);
         send(form(question) + "/delete", Map.of());
 
@@ -270,8 +269,8 @@ class PastedDesignsTest {
         assertThat(api.get(question).statusCode()).isEqualTo(404);
         send(room + "/draw", Map.of("text", DRAWING));
         explain(room);
-        new PastedReadings(api).read(subject(finish(room)), ScriptedReader.CONVINCED);
-        String verdict = page(room).expectFirst("#verdict").text();
+        new PastedReadings(api).read(subject(finish(room)), ScriptedReader.grading("yes"));
+        String verdict = page(room).expectFirst("#outcome").text();
         assertThat(page("/mocks").text()).contains(QUESTION).doesNotContain("Notion");
 
         assertThat(send(page(deleted).expectFirst("form[role=status]").attr("action"), Map.of()))
@@ -320,7 +319,7 @@ class PastedDesignsTest {
         send(room + "/draw", Map.of("text", DRAWING));
         explain(room);
         Document debrief = finish(room);
-        new PastedReadings(api).read(subject(debrief), ScriptedReader.CONVINCED);
+        new PastedReadings(api).read(subject(debrief), ScriptedReader.grading("yes"));
         assertThat(page(page("/today").expectFirst("#next-interview").attr("href"))
                         .select(".standing")
                         .text())
@@ -342,8 +341,8 @@ class PastedDesignsTest {
         String room = begin(question);
         send(room + "/draw", Map.of("text", DRAWING));
         explain(room);
-        new PastedReadings(api).read(subject(finish(room)), ScriptedReader.CONVINCED);
-        String verdict = page(room).expectFirst("#verdict").text();
+        new PastedReadings(api).read(subject(finish(room)), ScriptedReader.grading("yes"));
+        String verdict = page(room).expectFirst("#outcome").text();
 
         importInto(other, api.get("/export.json").body());
 
@@ -482,7 +481,6 @@ class PastedDesignsTest {
         say(room, "How many users are there?");
 
         send(room + "/end", Map.of("review", "yes"));
-        api.form(room + "/guess", Map.of("guess", "yes"));
 
         assertThat(page(room).select("#untold").text())
                 .contains("No, leave that out.")

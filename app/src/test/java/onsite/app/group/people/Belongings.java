@@ -203,7 +203,7 @@ final class Belongings {
         String story = send("/mocks/single", Map.of("type", "project"));
         send(story + "/answer", Map.of("item", "0", "text", PRIVATE + " was my project.", "notes", "yes"));
         send(story + "/end", Map.of());
-        send("/read/round/" + find(ID, story) + "/waive", Map.of());
+
         assertThat(owner.get(story).statusCode()).isEqualTo(200);
         things.add(new Thing("/interview/session/{id}/stories", story + "/stories", find(ID, story)));
         String loop = send("/mocks", Map.of("company", "startups", "level", "senior", "seed", "7"));

@@ -20,6 +20,7 @@ import onsite.app.TestGroup;
 import onsite.app.platform.modelclient.ChatServer;
 import onsite.app.platform.modelclient.LanguageModelSettings;
 import onsite.app.platform.modelclient.LanguageModels;
+import onsite.app.platform.modelclient.ModelAccess;
 import onsite.app.platform.web.Role;
 import org.jsoup.Jsoup;
 import org.junit.jupiter.api.AfterEach;
@@ -50,7 +51,7 @@ class GroupModelTest {
         group = TestGroup.start(home);
         admin = group.signedIn("Grace", Role.ADMINISTRATOR);
         ada = group.signedIn("Ada");
-        chat.passTalking(admin, "/language-model/exam", "/language-model");
+        chat.passGroupCheck(admin);
         chat.behave(_ -> ChatServer.saying("{\"say\": \"Tell me more.\", \"help\": 0}"));
     }
 
@@ -99,9 +100,8 @@ class GroupModelTest {
         assertThat(ada.form("/language-model/offer", Map.of()).body()).doesNotContain("<form");
         LanguageModels models =
                 new LanguageModels(LanguageModelSettings.ofGroup(home), group.store(), Clock.systemUTC());
-        assertThat(models.of(group.member("Ada", Role.MEMBER).person()).reader(""))
-                .as("it hasn't passed in grading")
-                .isEmpty();
+        ModelAccess access = models.of(group.member("Ada", Role.MEMBER).person());
+        assertThat(access.canGrade(access.client("").orElseThrow())).isTrue();
 
         useModel(chat.address() + "/other");
         assertThat(ask(ada)).doesNotContain("Tell me more.");

@@ -83,7 +83,7 @@ class PermissionsTest {
             new Row("Change roles and emails, make reset links, and remove members", "\\w+ /people/\\{id}.*"),
             new Row(
                     "Test the language model, set its limit, and see how much members use it",
-                    "\\w+ /language-model(/(test|limit|exam.*))?"),
+                    "\\w+ /language-model(/(test|limit|check.*))?"),
             new Row("Read `/metrics`", "GET /metrics"),
             new Row(
                     "Change the server's setup, start a system, connect an assistant, or open the local network",

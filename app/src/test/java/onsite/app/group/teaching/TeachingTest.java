@@ -296,7 +296,7 @@ class TeachingTest extends TeachingFixture {
     }
 
     @Test
-    void aLoopIsDoneWhileEveryRoundHasEnded() throws Exception {
+    void aLoopIsDoneOnceEveryRoundHasEnded() throws Exception {
         assign("loop", Map.of("company", "startups", "seed", "7"));
         ApiClient ada = sharing("Ada");
         ada.form("/mocks", Map.of("company", "startups", "level", "senior", "seed", "8"));
@@ -312,7 +312,7 @@ class TeachingTest extends TeachingFixture {
         }
         assertThat(text(teacher.get("/teaching"))).contains("1 done.");
         ada.form(round + "/resume", Map.of());
-        assertThat(text(teacher.get("/teaching"))).contains("1 working on it.");
+        assertThat(text(teacher.get("/teaching"))).contains("1 done.");
     }
 
     @Test

@@ -30,7 +30,7 @@ import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.registry.ExerciseStage;
 import onsite.app.platform.roundformats.Room;
 import onsite.app.platform.roundformats.RoundFormat;
-import onsite.app.platform.rounds.KeptRound;
+import onsite.app.platform.rounds.KeptMeasurement;
 import onsite.app.platform.rounds.MockEvent;
 import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.RoundEntries;
@@ -41,6 +41,7 @@ import onsite.app.platform.store.SessionId;
 import onsite.app.platform.store.SubmissionId;
 import onsite.app.platform.text.RecordJson;
 import onsite.coach.session.TimedEvent;
+import onsite.debrief.Measured;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.Level;
@@ -104,8 +105,15 @@ abstract class ConversationPlayer {
     /// One for each stored event.
     abstract List<String> events();
 
-    /// The points and the vote, once it's over.
-    abstract String score();
+    /// What was measured, once it's over.
+    abstract String score() throws Exception;
+
+    private static String describe(Measured measured, boolean counts) {
+        return words(
+                measured.ceiling().map(it -> "ceiling=" + it.grade().id()).orElse("no ceiling"),
+                measured.alone().map(it -> "alone=" + it.id()).orElse(""),
+                counts ? "" : "uncounted");
+    }
 
     /// @param step an action and its fields, such as `ask | text=Hello`
     String play(String step) throws Exception {
@@ -198,10 +206,7 @@ abstract class ConversationPlayer {
             return switch (action) {
                 case "type" -> type(fields);
                 case "submit" -> submit(fields);
-                case "end" -> {
-                    super.act("end", Map.of());
-                    yield super.act("predict", Map.of("guess", "yes"));
-                }
+
                 default -> {
                     fields.computeIfPresent("correct", (_, _) -> String.valueOf(latestMessage()));
                     yield super.act(action, fields);
@@ -312,16 +317,10 @@ abstract class ConversationPlayer {
         }
 
         @Override
-        String score() {
-            return journal.results(KeptRound.KIND).all(id.text()).stream()
-                    .map(kept -> kept.result())
-                    .map(result -> words(
-                            "points",
-                            result.scores().values().stream()
-                                    .flatMap(score -> score.marks().stream())
-                                    .map(mark -> mark.points())
-                                    .toList(),
-                            result.vote().map(vote -> vote.id()).orElse("no vote")))
+        String score() throws Exception {
+            page(); // stores it
+            return journal.results(KeptMeasurement.KIND).all(id.text()).stream()
+                    .map(kept -> ConversationPlayer.describe(kept.measured(), kept.counts()))
                     .findFirst()
                     .orElse("no result");
         }
@@ -392,14 +391,11 @@ abstract class ConversationPlayer {
         }
 
         @Override
-        String score() {
+        String score() throws Exception {
             var score =
                     journal.results(RoundEntries.SESSION_SCORE).all(id.text()).getFirst();
-            return words(
-                    "points",
-                    score.rows().stream().map(row -> row.points()).toList(),
-                    score.points(),
-                    score.vote().map(vote -> vote.id()).orElse("no vote"));
+            return ConversationPlayer.describe(
+                    score.measurement().measured(), score.measurement().counts());
         }
     }
 }

@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -102,10 +101,10 @@ class InterviewContractTest {
 
     @Tag("long")
     @Test
-    void aFixWithoutAWordGetsNoYes() throws Exception {
+    void aFixWithoutAWordOnlyCountsForTheCodeAlone() throws Exception {
         var interview = new Interview("squash");
         interview.submitEachStage();
-        assertThat(interview.end()).contains("You didn't say what caused the bug");
+        assertThat(interview.end()).contains("it counts as a yes, for the code alone.");
     }
 
     @Tag("long")
@@ -116,7 +115,7 @@ class InterviewContractTest {
             post(interview.round + "/hint", Map.of("item", "0"));
         }
         interview.submitEachStage();
-        assertThat(interview.end()).contains("You needed too much help.");
+        assertThat(interview.end()).contains("That's too much help for a yes.");
     }
 
     /// Follows redirects.
@@ -179,10 +178,13 @@ class InterviewContractTest {
                 workInTheSession();
             }
             String debrief = end();
-            assertThat(debrief).contains("/read/round/" + id, "The help you got", "for the code alone");
+            assertThat(debrief).contains("/read/round/" + id, "The help you got");
+            assertThat(Jsoup.parse(debrief).select("#standing").text())
+                    .as("after a hint")
+                    .matches("That's a (yes|no|strong no)\\.|.* counts as a (yes|no), for the code alone\\.");
             assertThat(RoundState.of(new MockEventLog(server.store().journal()).of(id))
                             .orElseThrow()
-                            .isRevealed())
+                            .ended())
                     .as("a loop would go on")
                     .isTrue();
             haveAFriendRejectTheExplanation();
@@ -343,7 +345,7 @@ class InterviewContractTest {
                 for (String move : List.of("/stop", "/answer", "/replay")) {
                     post(room + move, Map.of());
                 }
-                assertThat(page(room)).contains("Each hint from the interviewer cost 2 points.");
+                assertThat(Jsoup.parse(page(room)).select("#facts").text()).containsPattern("Hints \\d");
             } else {
                 assertThat(say(DONE)).contains(probe);
                 for (int number = 0; number < ReviewRound.SIZE; number++) {
@@ -357,23 +359,17 @@ class InterviewContractTest {
         String end() throws Exception {
             if (room.isEmpty()) {
                 post(round + "/end", Map.of());
-                post(round + "/predict", Map.of("guess", "yes"));
             }
             return page(round);
         }
 
         private void haveAFriendRejectTheExplanation() throws Exception {
-            String reading = "/read/round/" + id;
-            assertThat(page(reading + "/friend")).contains(PLAN);
-            // A first no leads to follow-up questions, which stay unanswered.
-            for (int step = 0; step < 3 && api.get(reading).statusCode() == 200; step++) {
-                Document form = Jsoup.parse(page(reading + "/friend"));
-                Map<String, String> fields = new HashMap<>();
-                fields.put("version", form.expectFirst("[name=version]").val());
-                form.select("[value=no]").eachAttr("name").forEach(name -> fields.put(name, "no"));
-                post(reading + (form.text().contains("Read for a friend") ? "/friend" : "/follow-ups"), fields);
-            }
-            assertThat(Jsoup.parse(page(round)).select("#score").text()).isIn("No", "Strong no");
+            String form = "/read/round/" + id + "/friend";
+            assertThat(page(form)).contains(PLAN);
+            String version =
+                    Jsoup.parse(page(form)).expectFirst("[name=version]").val();
+            post(form, Map.of("grade", "strong-no", "version", version));
+            assertThat(Jsoup.parse(page(round)).select("#outcome").text()).isEqualTo("Strong no.");
         }
     }
 }

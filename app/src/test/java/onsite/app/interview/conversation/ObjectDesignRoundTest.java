@@ -22,7 +22,7 @@ class ObjectDesignRoundTest {
     private static final Path ONE_CLASS = Path.of("src/test/resources/onsite/app/exercises/objectdesign/one-class");
 
     @Test
-    void theGoodDesignWaitsForTheAdviceAndTheGradeIsForTheCodeAlone(@TempDir Path home) throws Exception {
+    void theGoodDesignWaitsForTheEndAndTheGradeIsForTheCodeAlone(@TempDir Path home) throws Exception {
         var clock = new ConversationPlayer.StoppedClock();
         CommandContext context = TestContext.of(home, System.err, clock);
         try (Server server = Server.start(context, 0)) {
@@ -48,14 +48,11 @@ class ObjectDesignRoundTest {
             assertThat(round.page()).doesNotContain("both-designs");
 
             round.api.form(round.address() + "/end", Map.of());
-            assertThat(round.page()).doesNotContain("both-designs");
-            round.api.form(round.address() + "/predict", Map.of("guess", "yes"));
 
             var debrief = Jsoup.parse(round.page());
             assertThat(debrief.select("#both-designs svg.classes")).hasSize(2);
             assertThat(debrief.text()).contains("for the code alone");
-            assertThat(debrief.select("[data-habit=structure]").text())
-                    .contains("Give them a type with named fields.", "new Object[]");
+            assertThat(debrief.select(".round-lines").text()).contains("new Object[]");
         }
     }
 }

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// The interviewer's moves, its help and the scores, for conversations of every format.
+/// The interviewer's moves, its help and the ceilings, for conversations of every format.
 ///
 /// In `conversations.txt`, a paragraph is a conversation: a heading, and then each step with its result below it. The
 /// results have no words, so sentences can change freely. If a move is meant to change, copy the conversation from

@@ -14,10 +14,7 @@ import onsite.app.TestContent;
 import onsite.app.platform.text.ComplexityDescriber;
 import onsite.coach.mock.CodingEvidence;
 import onsite.coach.mock.CodingEvidence.Attempt;
-import onsite.coach.mock.CodingScore;
-import onsite.coach.mock.Scorecard;
-import onsite.coach.mock.Scorecard.Mark;
-import onsite.coach.mock.StatedCost;
+import onsite.coach.mock.CodingMeasurement;
 import onsite.coach.mock.TargetComplexity;
 import onsite.exercise.Bound;
 import onsite.exercise.ComplexityClass;
@@ -32,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// From what a candidate says about a problem's bound to what the scorecard says about it.
+/// From what a candidate says about a problem's bound to what the interviewer and the debrief say about it.
 class StatedBoundTest {
     private static Collection<Problem> problems() {
         return TestContent.all().catalog().problems().values();
@@ -42,41 +39,48 @@ class StatedBoundTest {
         return TestContent.all().catalog().problem(ExerciseId.of(slug)).orElseThrow();
     }
 
-    /// @param measured the growth of the accepted code, which needs as much memory as expected
-    private static Scorecard score(Problem problem, String words, ComplexityClass measured) {
+    /// Accepted code that needs as much memory as expected.
+    private static Attempt code(ComplexityGoal goal, ComplexityClass measured) {
+        return new Attempt(
+                Duration.ofMinutes(5),
+                Verdict.ACCEPTED,
+                9,
+                9,
+                Optional.of(measured),
+                Optional.of(goal.space()),
+                "",
+                Optional.empty());
+    }
+
+    /// Whether the interviewer has no reason to doubt the words.
+    private static boolean holds(Problem problem, String words, ComplexityClass measured) {
         ComplexityGoal goal = ComplexityGoal.of(problem);
         Costs costs = Costs.of(ComplexityClaim.in(words), goal);
-        Optional<StatedCost> space = costs.space().isEmpty()
-                ? Optional.empty()
-                : costs.statedSpace().or(() -> Optional.of(goal.assumeSpace(costs.space())));
-        Duration at = Duration.ofMinutes(5);
-        var plan = new CodingEvidence.Plan(at, true, true, costs.statedTime(), space);
-        var code = new Attempt(
-                at, Verdict.ACCEPTED, 9, 9, Optional.of(measured), Optional.of(goal.space()), "", Optional.empty());
-        var round = new CodingEvidence(
+        Attempt code = code(goal, measured);
+        return goal.time().isRight(costs.statedTime().orElseThrow(), code)
+                && costs.statedSpace()
+                        .filter(space -> code.needsMoreSpaceThan(space.growth()))
+                        .isEmpty();
+    }
+
+    /// The debrief's fact about accepted code.
+    private static String complexity(Problem problem, ComplexityClass measured) {
+        ComplexityGoal goal = ComplexityGoal.of(problem);
+        var work = new CodingEvidence(
                 problem.difficulty(),
                 goal.time(),
                 Duration.ofMinutes(45),
-                at,
                 false,
-                CodingEvidence.Questioned.UNDERSTOOD,
-                CodingEvidence.Tested.RIGHT,
-                List.of(plan),
-                List.of(code),
+                List.of(code(goal, measured)),
                 List.of(),
                 List.of(),
-                false,
-                false,
                 false,
                 false);
-        return CodingScore.of(round);
-    }
-
-    private static Mark mark(String name, Problem problem, String words, ComplexityClass measured) {
-        return score(problem, words, measured).marks().stream()
-                .filter(mark -> mark.name().equals(name))
+        return CodingMeasurement.of(work).measured().facts().stream()
+                .filter(fact -> fact.name().equals("Complexity"))
                 .findFirst()
-                .orElseThrow();
+                .orElseThrow()
+                .text();
     }
 
     private static boolean isBest(ComplexityGoal goal, String words) {
@@ -96,13 +100,7 @@ class StatedBoundTest {
                             bound.spaces().stream()
                                     .map(space -> "O(%s) time and O(%s) space".formatted(bound.time(), space)))
                     .filter(words -> !isBest(ComplexityGoal.of(problem), words)
-                            || mark(
-                                                    "Approach",
-                                                    problem,
-                                                    words,
-                                                    problem.complexity().time())
-                                            .points()
-                                    < 2)
+                            || !holds(problem, words, problem.complexity().time()))
                     .forEach(words -> rejected.add(problem.slug() + ": " + words));
         }
 
@@ -164,26 +162,23 @@ class StatedBoundTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-            k-closest-points-to-origin | O(n log k) time, O(k) space  | n log n | 2 | you said O(n log k) time and O(k) space. That's our solution's time, and the tests don't rule it out
-            k-closest-points-to-origin | O(n log n) time              | n log n | 2 | That gets the points. Our solution takes O(n log k) time, where n is the number of points
-            k-closest-points-to-origin | O(n log k) time              | n^2     | 1 | You said O(n log k) time. Your code's time grows like n², where n is the number of points.
-            k-closest-points-to-origin | O(n log k) time, O(1) space  | n log n | 1 | Our solution takes O(k) space, where k is
-            clone-graph                | O(V + E) time and O(V) space | n       | 2 | you said O(V + E) time and O(V) space.
-            n-queens-ii                | O(n!) time                   | 2^n     | 2 | you said O(n!) time. That's our solution's time
-            n-queens-ii                | It takes exponential time    | 2^n     | 2 | you said exponential time. That gets the points. Our solution takes O(n!) time
-            number-of-islands-ii       | O(p log p) time              | n       | 2 | you said O(p log p) time. That's our solution's time
-            design-twitter             | O(u log u) per call          | n^2     | 1 | You said O(u log u) time.
-            burrows-wheeler            | O(n log n) time              | n log n | 2 | you said O(n log n) time.
-            balanced-binary-tree       | O(n) time, O(h) space        | n       | 2 | O(n). For space, you said O(h).
-            three-sum                  | O(n²) time, O(log n) space   | n^2     | 2 | O(n²). For space, you said O(log n).
-            two-sum                    | O(n) time, O(1) space        | n       | 1 | you said O(1) space. It takes O(n).
+            k-closest-points-to-origin | O(n log k) time, O(k) space  | n log n | true
+            k-closest-points-to-origin | O(n log n) time              | n log n | true
+            k-closest-points-to-origin | O(n log k) time              | n^2     | false
+            k-closest-points-to-origin | O(n log k) time, O(1) space  | n log n | false
+            clone-graph                | O(V + E) time and O(V) space | n       | true
+            n-queens-ii                | O(n!) time                   | 2^n     | true
+            n-queens-ii                | It takes exponential time    | 2^n     | true
+            number-of-islands-ii       | O(p log p) time              | n       | true
+            design-twitter             | O(u log u) per call          | n^2     | false
+            burrows-wheeler            | O(n log n) time              | n log n | true
+            balanced-binary-tree       | O(n) time, O(h) space        | n       | true
+            three-sum                  | O(n²) time, O(log n) space   | n^2     | true
+            two-sum                    | O(n) time, O(1) space        | n       | false
             """)
-    void theScorecardQuotesTheCandidate(String slug, String words, String measured, int points, String remark) {
-        Mark approach = mark(
-                "Approach", problem(slug), words, ComplexityClass.of(measured).orElseThrow());
-
-        assertThat(approach.measured()).contains(remark);
-        assertThat(approach.points()).isEqualTo(points);
+    void onlyAClaimThatTheTestsRuleOutIsDoubted(String slug, String words, String measured, boolean holds) {
+        assertThat(holds(problem(slug), words, ComplexityClass.of(measured).orElseThrow()))
+                .isEqualTo(holds);
     }
 
     @Test
@@ -198,17 +193,16 @@ class StatedBoundTest {
 
     @Test
     void aMeasurementIsNeverWrittenAsTheBound() {
-        assertThat(mark("Complexity", problem("k-closest-points-to-origin"), "", LINEARITHMIC)
-                        .measured())
-                .startsWith("As expected, its time grows like n log n, where n is the number of points."
-                        + " Our solution takes O(n log k) time, where");
+        assertThat(complexity(problem("k-closest-points-to-origin"), LINEARITHMIC))
+                .startsWith(
+                        "Our tests can't tell its growth from that of our solution, which takes O(n log k) time, where");
 
         Problem queens = problem("n-queens-ii");
         ComplexityDescriber describer = ComplexityDescriber.PRETTY.about(Optional.of(queens));
         var measured = new MeasuredComplexity(
                 EXPONENTIAL, Optional.of(EXPONENTIAL), 9, List.of(new MeasuredComplexity.Point(8, 100)));
         assertThat(List.of(
-                        mark("Complexity", queens, "", EXPONENTIAL).measured(),
+                        complexity(queens, EXPONENTIAL),
                         describer.time(measured),
                         ComplexityGoal.of(queens).describe()))
                 .allSatisfy(text -> assertThat(text).contains("O(n!)").doesNotContain("2ⁿ", "2^n"));
@@ -220,12 +214,9 @@ class StatedBoundTest {
 
     @Test
     void exponentialCodeIsNeverCalledFast() {
-        Problem search = problem("generate-parentheses");
-
-        assertThat(score(search, "", EXPONENTIAL).toString())
-                .contains("Your code is right.")
-                .doesNotContain("and fast");
-        assertThat(mark("Complexity", search, "", EXPONENTIAL).measured())
-                .startsWith("Onsite can't tell which of two exponential solutions is better");
+        assertThat(complexity(problem("generate-parentheses"), EXPONENTIAL))
+                .startsWith(
+                        "Its time grows exponentially, and Onsite can't tell which of two such solutions is better.")
+                .doesNotContain("as it should", "Our tests");
     }
 }

@@ -15,7 +15,7 @@ import onsite.app.Server;
 import onsite.app.TestContext;
 import onsite.app.interview.mock.CodeSnapshots;
 import onsite.app.platform.command.CommandContext;
-import onsite.app.platform.rounds.KeptRound;
+import onsite.app.platform.rounds.KeptMeasurement;
 import onsite.app.platform.rounds.MockEvent;
 import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.RoundEntries;
@@ -210,7 +210,7 @@ class StoredConversationTest {
         assertThat(state().plan())
                 .extracting(RoundPlan::reader, RoundPlan::binding)
                 .containsExactly(true, false);
-        assertThat(journal.results(KeptRound.KIND).all(id.text())).hasSize(1);
+        assertThat(journal.results(KeptMeasurement.KIND).all(id.text())).hasSize(1);
     }
 
     @Test

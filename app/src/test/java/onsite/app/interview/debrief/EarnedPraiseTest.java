@@ -2,7 +2,6 @@ package onsite.app.interview.debrief;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
@@ -19,14 +18,16 @@ import onsite.app.RecordedVersion;
 import onsite.app.Server;
 import onsite.app.TestContent;
 import onsite.app.TestContext;
-import onsite.app.interview.reading.ScriptedReader;
+import onsite.app.interview.feedback.ScriptedReader;
 import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.RoundPlan;
 import onsite.app.platform.store.SessionId;
+import onsite.catalog.interview.Bar;
 import onsite.coach.readiness.RoundReadiness;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.RoundType;
+import onsite.exercise.text.HumanFormat;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -42,6 +43,7 @@ class EarnedPraiseTest {
     private static final String STORY =
             "Last May, prices went stale, and we refunded 900 orders. I traced it to two writers that overwrote each other."
                     + " I gave each price a version, and talked the search team into checking it. Refunds fell by half.";
+    private static final ScriptedReader CONVINCED = ScriptedReader.grading("strong yes");
     private static final String TRIVIAL =
             "A ticket said to fix a button's color. I asked the designer, and changed one line.";
     private static final String SUMS = """
@@ -116,69 +118,48 @@ class EarnedPraiseTest {
 
         String end() throws Exception {
             post(address() + "/end", Map.of());
-            post(address() + "/predict", Map.of("guess", "yes"));
+
             return page(address());
         }
 
         String readBy(ScriptedReader reader) throws Exception {
             chat.read("round/" + id, reader);
-            return waive();
-        }
-
-        String waive() throws Exception {
-            post("/read/round/" + id + "/waive", Map.of());
             return page(address());
         }
     }
 
     @Test
-    void aTrivialStoryIsANoAndAModestOneIsNoPassForASenior() throws Exception {
-        assertThat(Round.told("handled-ambiguity", TRIVIAL, 45).readBy(ScriptedReader.missing("stakes", "difficulty")))
-                .contains("8 of 10: No", "To make it stronger, answer this");
-        assertThat(Round.told("convinced-somebody", STORY, 45).readBy(ScriptedReader.missing("ownership")))
+    void aYesForALowerLevelIsNoPassForASenior() throws Exception {
+        assertThat(Round.told("handled-ambiguity", TRIVIAL, 45).readBy(ScriptedReader.grading("no")))
+                .contains("No.");
+        assertThat(Round.told("convinced-somebody", STORY, 45)
+                        .readBy(ScriptedReader.grading("yes").closing("Level: mid")))
                 .contains("Yes, for a mid-level role");
         assertThat(page("/progress")).contains("No pass yet");
     }
 
     @Test
-    void anIgnoredProbeCountsAsDeclinedUnlessTheTimeWasUp() throws Exception {
-        assertThat(Round.told("disagreed-with-manager", STORY, 10).readBy(ScriptedReader.CONVINCED))
-                .contains("10 of 11: Yes", "You didn't answer “");
-        assertThat(Round.told("disagreed-with-manager", STORY, 45).readBy(ScriptedReader.CONVINCED))
-                .contains("10 of 10: Strong yes");
-    }
-
-    @Test
     void aStoryCountsOnceAndItsRepeatsAreNamed() throws Exception {
-        assertThat(Round.told("made-a-mistake", STORY, 45).readBy(ScriptedReader.CONVINCED))
-                .doesNotContain("earlier round");
+        assertThat(Round.told("made-a-mistake", STORY, 45).readBy(CONVINCED)).doesNotContain("earlier round");
         for (String question : List.of("helped-a-teammate", "conflict-with-coworker")) {
-            assertThat(Round.told(question, STORY, 45).readBy(ScriptedReader.CONVINCED))
+            assertThat(Round.told(question, STORY, 45).readBy(CONVINCED))
                     .contains("You told this story in an earlier round: “Last May", "doesn't count toward readiness");
         }
         assertThat(page("/progress")).contains("Passed 1 of 1").doesNotContainIgnoringCase("on track");
     }
 
     @Test
-    void aRedFlagIsNamedBesideItsVote() throws Exception {
-        assertThat(Round.told("critical-feedback", STORY, 45).readBy(ScriptedReader.flagging("blame")))
-                .contains("10 of 10: Strong no (red flag: blame)");
-    }
-
-    @Test
-    void whoeverOpensTheStrongAnswerGetsNoFollowUps() throws Exception {
-        Round round = Round.told("beyond-the-job", STORY, 45);
+    void theStrongAnswerWaitsForTheEndOfTheRound() throws Exception {
+        Round round = Round.begin(RoundType.BEHAVIORAL, "question:beyond-the-job");
         String strong = Objects.requireNonNull(
                         TestContent.all().interview().questions().questions().get(new Slug("beyond-the-job")))
                 .touches()
                 .getFirst();
-        assertThat(page(round.address())).doesNotContain(strong);
-        assertThat(page("/stories/new?question=beyond-the-job")).doesNotContain(strong);
-        assertThat(page("/questions/beyond-the-job")).doesNotContain(strong);
-        assertThat(round.waive()).contains(strong);
+        post(round.address() + "/answer", Map.of("item", "0", "aloud", "yes")); // skips the introduction
+        post(round.address() + "/answer", Map.of("item", "0", "text", STORY));
 
-        chat.read("round/" + round.id(), ScriptedReader.missing("result"));
-        assertThat(page(round.address())).contains("9 of 10: No");
+        assertThat(page(round.address())).doesNotContain(strong);
+        assertThat(round.end()).contains(strong);
     }
 
     @Test
@@ -188,13 +169,10 @@ class EarnedPraiseTest {
         String id = Patterns.find("action=\"/stories/(\\w+)\"", form);
         post("/stories/" + id, Map.of("title", "Prices", "situation", STORY, "answers", "migration"));
 
-        JsonNode own = ScriptedReader.answers(chat.request("story/" + id))
-                .valueStream()
-                .filter(each -> each.toString().contains(STORY))
-                .findFirst()
-                .orElseThrow();
-        assertThat(own.path("rubric").asText()).isEqualTo("project");
-        assertThat(own.at("/conversation/0/interviewer").asText()).contains("migration");
+        var content = TestContent.all().interview();
+        assertThat(HumanFormat.oneLine(chat.request("story/" + id)))
+                .contains(HumanFormat.oneLine(content.bar(Bar.PROJECT)), "migration", STORY)
+                .doesNotContain(HumanFormat.oneLine(content.bar(Bar.BEHAVIORAL)));
     }
 
     @Test
@@ -233,15 +211,7 @@ class EarnedPraiseTest {
     }
 
     @Test
-    void aWorkedDesignWaitsForTheFollowUpsAndMakesALaterRoundPractice() throws Exception {
-        post(
-                api.form("/design/news-feed", Map.of())
-                                .headers()
-                                .firstValue("Location")
-                                .orElseThrow() + "/end",
-                Map.of());
-        assertThat(page("/worked/news-feed")).contains("Show the advice now");
-
+    void aWorkedDesignMakesALaterRoundPractice() throws Exception {
         post("/worked/url-shortener/open", Map.of());
         assertThat(Round.begin(RoundType.DESIGN, "design:url-shortener").end())
                 .contains("You'd already seen a hint or the solution");
@@ -250,11 +220,11 @@ class EarnedPraiseTest {
     @Test
     void aSecondRoundAtTheSameTimeVoidsAPass() throws Exception {
         Round round = Round.begin(RoundType.BEHAVIORAL, "question:made-it-simpler");
-        Round.told("made-it-simpler", TRIVIAL, 1).waive();
+        Round.told("made-it-simpler", TRIVIAL, 1);
         post(round.address() + "/answer", Map.of("item", "0", "aloud", "yes")); // skips the introduction
         post(round.address() + "/answer", Map.of("item", "0", "text", STORY));
         round.end();
 
-        assertThat(round.readBy(ScriptedReader.CONVINCED)).contains("You started another round");
+        assertThat(round.readBy(CONVINCED)).contains("You started another round");
     }
 }

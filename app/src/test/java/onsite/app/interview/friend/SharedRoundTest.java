@@ -8,6 +8,7 @@ import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
+import java.net.http.HttpResponse;
 import java.net.http.WebSocketHandshakeException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -44,7 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SharedRoundTest {
     private static final RecordedCandidate.MovedClock CLOCK = new RecordedCandidate.MovedClock();
     private static final String TIMER = "[role=timer]";
-    private static final String GRADES = "[name^=grade.]";
+    private static final String GRADES = "[name=grade], #bar";
     private static final String NOTE = "Needed a nudge";
 
     @TempDir
@@ -84,7 +85,7 @@ class SharedRoundTest {
 
     private static void grade(Seat interviewer, String grade, String... more) throws Exception {
         List<String> fields = new ArrayList<>(List.of(more));
-        select(interviewer, GRADES).eachAttr("name").forEach(name -> fields.addAll(List.of(name, grade)));
+        fields.addAll(List.of("grade", grade));
         interviewer.does("/grade", fields.toArray(String[]::new));
     }
 
@@ -136,7 +137,7 @@ class SharedRoundTest {
 
         var _ = host(); // deletes the old links
         String round = host.path().replace("/together/", "/interview/session/");
-        assertThat(new Seat(host.api(), round).page()).contains("graded this round");
+        assertThat(select(new Seat(host.api(), round), "#result").text()).startsWith("You didn't submit any code.");
     }
 
     @Test
@@ -211,9 +212,28 @@ class SharedRoundTest {
         CLOCK.pass(Duration.ofMinutes(20));
         candidate.does("/end");
         grade(interviewer, "no", "remark", "Think aloud");
-        assertThat(candidate.page()).contains("voted no.", "Think aloud").doesNotContain(NOTE);
+        assertThat(candidate.page()).contains("Think aloud").doesNotContain(NOTE);
+        assertThat(select(candidate, "#outcome").text()).isEqualTo("No.");
+        assertThat(select(candidate, GRADES)).isEmpty();
         grade(interviewer, "strong-yes", "share", "yes");
-        assertThat(candidate.page()).contains(NOTE, "A yes only counts with code that passed");
+        assertThat(candidate.page()).contains(NOTE, "Think aloud");
+        assertThat(select(candidate, "#outcome").text())
+                .as("the first grade is final")
+                .isEqualTo("No.");
+    }
+
+    @Test
+    void aFriendsYesNeedsCodeThatPassed() throws Exception {
+        Seat host = host("problem", "two-sum");
+        Seat friend = host.friend(server.address());
+        friend.does("/begin");
+        CLOCK.pass(Duration.ofMinutes(20));
+        friend.does("/end");
+
+        grade(friend, "strong-yes");
+
+        assertThat(select(host, "#outcome").text()).isEqualTo("No.");
+        assertThat(select(host, "#why").text()).isNotEmpty();
     }
 
     @Test
@@ -359,8 +379,11 @@ class SharedRoundTest {
             }
             assertThat(friend.page()).contains("Accepted");
             friend.does("/end");
-            grade(host, "yes");
-            assertThat(friend.page()).contains("Ines voted yes.");
+            HttpResponse<String> graded = host.post("/grade", "grade", "yes");
+            while (graded.body().contains("The judge is still working")) { // it measures the complexity last
+                graded = host.post("/grade", "grade", "yes");
+            }
+            assertThat(select(friend, "#outcome").text()).isEqualTo("Yes.");
             assertThat(host.api().get("/mocks").body()).doesNotContain("/interview/session/");
             assertThat(host.api().get("/api/submissions").body()).doesNotContain("two-sum");
         }

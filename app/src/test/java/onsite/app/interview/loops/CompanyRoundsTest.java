@@ -142,7 +142,6 @@ class CompanyRoundsTest {
 
     private static String debrief(String round) throws Exception {
         post(round + "/end", Map.of());
-        post(round + "/predict", Map.of("guess", "yes"));
         return page(round);
     }
 
@@ -177,16 +176,22 @@ class CompanyRoundsTest {
     }
 
     @Test
-    void aTracedTestEarnsItsPointEvenAfterASyntaxError() throws Exception {
-        assertThat(debrief(solvedWithoutRuns(TRACE, "2", "def broken(")))
-                .contains("The expected answer of your traced test was correct");
+    void theReaderGetsATracedTestEvenAfterASyntaxError() throws Exception {
+        String round = solvedWithoutRuns(TRACE, "2", "def broken(");
+
+        assertThat(debrief(round)).contains("it counts as a yes");
+        assertThat(new PastedReadings(api).request(state(round).subject()))
+                .contains("They couldn't run their code in this round.")
+                .containsIgnoringWhitespaces(TRACE);
     }
 
     @Tag("long")
     @Test
-    void aTestWithoutATraceOrWithTheWrongAnswerEarnsNothing() throws Exception {
-        assertThat(debrief(solvedWithoutRuns("", "2"))).contains("You didn't trace your code");
-        assertThat(debrief(solvedWithoutRuns(TRACE, "1"))).contains("Your test expected the wrong answer");
+    void theReaderGetsAWrongExpectedAnswerAsItWasWritten() throws Exception {
+        String round = solvedWithoutRuns(TRACE, "1");
+        debrief(round);
+
+        assertThat(new PastedReadings(api).request(state(round).subject())).contains("→ 1");
     }
 
     @Tag("long")
@@ -194,7 +199,7 @@ class CompanyRoundsTest {
     void anExtraProblemNeverLowersTheVote() throws Exception {
         String stopped = solvedWithoutRuns(TRACE, "2");
         answerFollowUps(stopped);
-        String vote = Patterns.find("(\\d+ of 20: \\w+)", debrief(stopped));
+        String vote = Patterns.find("(it counts as a \\w+, for the code alone)", debrief(stopped));
 
         String round = solvedWithoutRuns(TRACE, "2");
         assertThat(page(round)).doesNotContain("Try another problem");
@@ -221,8 +226,6 @@ class CompanyRoundsTest {
         var whileJudging = new MockEvent.Approach(0, "O(n) time and space.", new Costs("n", "n"), Optional.empty());
         new MockEventLog(server.store().journal()).append(state(round).id(), whileJudging, CLOCK.instant());
 
-        assertThat(debrief(round))
-                .contains("Your code is right")
-                .doesNotContain("an answer to every follow-up question");
+        assertThat(debrief(round)).contains("Accepted in", "it counts as a yes", "O(n) time and space.");
     }
 }

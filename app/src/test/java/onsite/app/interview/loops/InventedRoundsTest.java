@@ -105,7 +105,6 @@ class InventedRoundsTest {
         }
         CLOCK.pass(Duration.ofMinutes(round.plan().minutes() - 1));
         post(round.address() + "/end", Map.of());
-        var _ = api.form(round.address() + "/predict", Map.of("guess", "yes"));
         follow(api.get(round.address()), round.address());
         assertThat(Jsoup.parse(api.get(loop).body()).select("#state").text())
                 .as(company)

@@ -5,13 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import onsite.app.ApiClient;
+import onsite.app.PastedReadings;
 import onsite.app.RecordedCandidate.MovedClock;
 import onsite.app.Server;
 import onsite.app.TestContext;
-import onsite.app.interview.advice.PracticeRounds;
+import onsite.app.interview.debrief.PracticeRounds;
+import onsite.app.interview.feedback.ScriptedReader;
 import onsite.app.interview.room.RoundClient;
 import org.jsoup.nodes.Document;
 import org.jsoup.nodes.Element;
@@ -57,7 +59,6 @@ class LoopDecisionPageTest {
             api.form(loop + "/rounds/" + number, Map.of());
             String round = rounds.page(loop).select("#rounds .name a").getLast().attr("href");
             rounds.post(round + "/end", Map.of());
-            api.form(round + "/predict", Map.of("guess", "no"));
         }
     }
 
@@ -86,24 +87,57 @@ class LoopDecisionPageTest {
                 .isNotEqualTo(again.address());
     }
 
-    @Test
-    void aFriendsFormIsNamed() throws Exception {
-        String loop = loop();
-        var round = new RoundClient(api, rounds.post(loop + "/rounds/1", Map.of()));
+    private static RoundClient talked(String loop, int number) throws Exception {
+        var round = new RoundClient(api, rounds.post(loop + "/rounds/" + number, Map.of()));
         round.post("approach", Map.of("text", "I try every pair."));
         CLOCK.pass(Duration.ofMinutes(40));
         round.debrief();
-        Element form = rounds.page("/read/" + PracticeRounds.subject(round) + "/friend")
-                .expectFirst("main form");
-        Map<String, String> answers = new HashMap<>();
-        form.select("input[value=no]")
-                .forEach(each -> answers.put(each.attr("name"), each.hasAttr("checked") ? "no" : "0"));
-        rounds.submit(form, answers);
-        rounds.skipFollowUps(round);
-        finish(loop, 2);
+        return round;
+    }
 
-        assertThat(rounds.page(loop).select("#caveats").text())
-                .contains("In round 1, the grade comes from a friend's form that was filled in on your computer.");
+    private static List<String> graders(Document page) {
+        return page.select("#rounds > li").stream()
+                .map(round -> round.select(".hint-line:contains(Graded by)").text())
+                .toList();
+    }
+
+    @Test
+    void itShowsWhoGradedEachRound() throws Exception {
+        String loop = loop();
+        Element form = rounds.page("/read/" + PracticeRounds.subject(talked(loop, 1)) + "/friend")
+                .expectFirst("form[action$=/friend]");
+        rounds.submit(form, Map.of("grade", "no"));
+        var chat = new PastedReadings(api);
+        chat.read(PracticeRounds.subject(talked(loop, 2)), ScriptedReader.grading("no"));
+        finish(loop, 3);
+
+        Document page = rounds.page(loop);
+
+        assertThat(graders(page))
+                .startsWith("Graded by a friend.", "Graded by a chat.")
+                .filteredOn(line -> !line.isEmpty())
+                .hasSize(2);
+        assertThat(page.select("#caveats li").eachText())
+                .containsExactly(
+                        "In round 1, a friend gave the grade. Onsite can't tell who filled in that form.",
+                        "In round 2, the grade came from a chat or an app, outside Onsite.");
+    }
+
+    @Test
+    void aReaderThatFailedTheCheckIsNotNamedAsAGrader() throws Exception {
+        String loop = loop();
+        talked(loop, 1);
+        new PastedReadings(api)
+                .read(
+                        PracticeRounds.subject(talked(loop, 2)),
+                        ScriptedReader.grading("yes").flattering());
+        finish(loop, 3);
+
+        Document page = rounds.page(loop);
+
+        assertThat(graders(page)).containsOnly("");
+        assertThat(page.select("#caveats li").eachText())
+                .containsExactly("In round 2, only the code was graded. Nobody checked your explanation.");
     }
 
     @Test

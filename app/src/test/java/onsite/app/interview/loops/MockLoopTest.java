@@ -293,17 +293,6 @@ class MockLoopTest {
     }
 
     @Test
-    void theEndOfARoundCanBeUndone() throws Exception {
-        String session = interview("two-sum");
-        began(form(session + "/end", Map.of()));
-        assertThat(get(session).body()).contains("Would they hire you?");
-        assertThat(select(session, "#undo-end")).isNotEmpty();
-        began(form(session + "/resume", Map.of()));
-        assertThat(get(session).body()).contains("End the round").doesNotContain("Would they hire you?");
-        assertThat(select(session, "#undo-end")).isEmpty();
-    }
-
-    @Test
     void codeRunsWithoutAnApproachOrATest() throws Exception {
         String session = interview("two-sum");
         ObjectNode code = code("class Solution:\n    pass\n");
@@ -347,9 +336,8 @@ class MockLoopTest {
         form(session + "/complexity", costs);
         assertThat(get(session).body()).containsOnlyOnce("One more question");
         form(session + "/end", Map.of());
-        assertThat(get(session).body()).contains("Would they hire you?");
-        form(session + "/predict", Map.of("guess", "yes"));
-        assertThat(get(session).body()).contains("18 of 20: Yes");
+        assertThat(select(session, "#outcome").text()).startsWith("Accepted in");
+        assertThat(select(session, "#standing").text()).endsWith("it counts as a yes, for the code alone.");
     }
 
     @ParameterizedTest
@@ -358,37 +346,18 @@ class MockLoopTest {
         String session = began(form("/mocks/single", Map.of("type", type)));
         assertThat(get(session).body()).contains("Mock round", "End the round");
         form(session + "/end", Map.of());
-        form(session + "/predict", Map.of("guess", "strong-yes"));
-        assertThat(get(session).body()).contains("Not enough to tell", "Grade yourself");
+        assertThat(select(session, "#standing").text()).isEqualTo("This round gets no grade.");
     }
 
     @Test
-    void anAnswerShowsOnlyAfterItsQuestionAndNoGradeBeforeThePrediction() throws Exception {
+    void anAnswerShowsOnlyAfterItsQuestionAndQuittingEarlyGetsNoGrade() throws Exception {
         String session = interview("remove-duplicates-sorted");
         assertThat(select(session, "#reply-1")).isEmpty();
         form(session + "/ask", Map.of("item", "0", "question", "0"));
         assertThat(select(session, "#reply-1")).isNotEmpty();
         form(session + "/end", Map.of());
-        assertThat(get(session).body()).contains("Would they hire you?").doesNotContain(" of 20");
-        assertThat(form(session + "/grade", Map.of()).statusCode()).isEqualTo(409);
-        Map<String, String> grades = Map.of(
-                "grade.communication", "yes",
-                "grade.problem-solving", "no",
-                "grade.technical-competency", "strong-yes",
-                "grade.testing", "strong-no");
-        assertThat(form(session + "/predict", Map.of()).statusCode()).isEqualTo(422);
-        began(form(session + "/predict", Map.of("guess", "no")));
-        assertThat(get(session).body()).contains("You asked about the problem first.", "Grade yourself");
-        assertThat(form(session + "/predict", Map.of("guess", "yes")).statusCode())
-                .isEqualTo(409);
-        assertThat(form(session + "/grade", Map.of("grade.testing", "yes")).body())
-                .contains("Choose a grade for Communication");
-        began(form(session + "/grade", grades));
-        assertThat(select(session, "#score").text()).isEqualTo("Not enough to tell");
-        assertThat(get(session).body())
-                .contains("Your own grade: no.", "Next time")
-                .containsPattern("(?s)What Onsite recorded.*1 of 1")
-                .containsOnlyOnce("without a submission");
+        assertThat(select(session, "#standing").text()).isEqualTo("This round gets no grade.");
+        assertThat(select(session, "#outcome").text()).isEqualTo("You didn't submit any code.");
     }
 
     @Test

@@ -144,8 +144,6 @@ class OwnInterviewMocksTest {
         clock.pass(Duration.ofMinutes(40));
         post(round + "/end", Map.of());
 
-        assertThat(page(round).text()).contains("Would you go on to the next stage?");
-        post(round + "/predict", Map.of("guess", "no"));
         assertThat(page(loop).select("#state").text()).isEqualTo("You wouldn't go on to the next stage");
         assertThat(page(loop).select("main").text()).doesNotContainIgnoringCase("hire");
     }

@@ -21,7 +21,7 @@ import onsite.app.RoundSample;
 import onsite.app.Server;
 import onsite.app.TestContent;
 import onsite.app.TestContext;
-import onsite.app.interview.reading.ScriptedReader;
+import onsite.app.interview.feedback.ScriptedReader;
 import onsite.app.platform.context.Feature;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.registry.ExerciseStage;
@@ -39,7 +39,6 @@ import onsite.exercise.ExerciseId;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.RoundType;
 import onsite.interviewer.Brief;
-import org.jsoup.Jsoup;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -119,7 +118,8 @@ class McpFormatsTest {
         assertThat(opening).contains("/interview/session/" + id, "Ask the candidate to open", "Interviewer: ");
         assertThat(McpApp.result(client, "run", Map.of("round", id), true)).contains("in the browser");
         assertThat(McpApp.result(client, "end_round", Map.of("round", id), false))
-                .contains("answer_follow_ups");
+                .contains("The whole debrief")
+                .doesNotContain("submit_reading");
     }
 
     private void theConversationGoesFromAFactToTheDebrief(String format) throws Exception {
@@ -301,17 +301,9 @@ class McpFormatsTest {
             if (!results.toString().contains("That passes")) {
                 checkThatNothingLeaked();
             }
-            assertThat(call("submit_reading", Map.of("reply", ScriptedReader.CONVINCED.reply(request))))
-                    .contains("confirmed the transcript");
-            String reading = "/read/round/" + id;
-            String version = Jsoup.parse(api.get(reading).body())
-                    .expectFirst("[name=version]")
-                    .val();
-            post(reading + "/confirm", Map.of("version", version));
-            if (room.isEmpty()) {
-                post(state().address() + "/predict", Map.of("guess", "yes"));
-            }
-            return call("end_round", Map.of());
+            return call(
+                    "submit_reading",
+                    Map.of("reply", ScriptedReader.grading("yes").reply(request)));
         }
     }
 }

@@ -5,9 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.modelcontextprotocol.client.McpSyncClient;
 import io.modelcontextprotocol.spec.McpSchema;
-import java.io.IOException;
 import java.io.PrintStream;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,13 +25,14 @@ import onsite.app.ServerProcess;
 import onsite.app.TestContent;
 import onsite.app.TestContext;
 import onsite.app.exercises.coding.pasting.ScriptedReplies;
-import onsite.app.interview.reading.ScriptedReader;
+import onsite.app.interview.feedback.ScriptedReader;
 import onsite.app.interview.tutor.TutorFixture;
 import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.store.SessionId;
 import onsite.app.platform.store.Store;
 import org.jsoup.Jsoup;
+import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -85,11 +84,6 @@ class McpTest {
         return McpApp.result(client, tool, arguments, true);
     }
 
-    private static void post(String path, Map<String, String> fields) throws Exception {
-        HttpResponse<String> response = api.form(path, fields);
-        assertThat(response.statusCode()).as(response.body()).isEqualTo(303);
-    }
-
     private record Round(String id) {
         static Round of(String opening) {
             return new Round(Patterns.find("The round's id is (\\w+)", opening));
@@ -107,23 +101,17 @@ class McpTest {
             return call("end_round", Map.of("round", id));
         }
 
-        Map<String, Object> reading(String reply) throws IOException {
-            return Map.of("round", id, "reply", JSON.readValue(reply, Object.class));
+        Map<String, Object> reading(String reply) {
+            return Map.of("round", id, "reply", reply);
         }
 
-        /// What only the candidate does, in the browser.
-        void confirm() throws Exception {
-            String page = api.get("/read/round/" + id).body();
-            assertThat(page).contains("Were these your words?", STORY);
-            post(
-                    "/read/round/" + id + "/confirm",
-                    Map.of(
-                            "version",
-                            Jsoup.parse(page).expectFirst("[name=version]").val()));
+        /// Ends the round, and returns the debrief.
+        String read(ScriptedReader reader) {
+            return call("submit_reading", reading(reader.reply(end())));
         }
 
-        void guess() throws Exception {
-            post("/interview/session/" + id + "/predict", Map.of("guess", "yes"));
+        Document page() throws Exception {
+            return Jsoup.parse(api.get("/interview/session/" + id).body());
         }
     }
 
@@ -149,7 +137,6 @@ class McpTest {
                         "run",
                         "end_round",
                         "submit_reading",
-                        "answer_follow_ups",
                         "get_result",
                         "paste_question",
                         "tutor");
@@ -172,39 +159,59 @@ class McpTest {
     }
 
     @Test
-    void aBehavioralRoundGetsItsVoteOnceTheCandidateHasConfirmedTheirWords() throws Exception {
+    void aBehavioralRoundGetsItsGradeFromTheAppsFirstReply() throws Exception {
         Round round = behavioral();
         var turn = Map.of("say", "Where did you keep it?", "help", 0, "topic", "own");
         assertThat(call("say", Map.of("round", round.id(), "words", STORY, "turn", turn)))
                 .isEqualTo("Interviewer: Where did you keep it?");
 
         String request = round.end();
-        assertThat(call(
-                        "submit_reading",
-                        round.reading(ScriptedReader.missing("result").reply(request))))
-                .contains("1. (", "How did it end?");
-        assertThat(error("answer_follow_ups", Map.of("round", round.id(), "replies", List.of("One.", "Two."))))
-                .contains("1 open question,");
-        String again =
-                call("answer_follow_ups", Map.of("round", round.id(), "replies", List.of("Refunds fell by half.")));
-        assertThat(again).contains(STORY, "Refunds fell by half.");
-        assertThat(error("submit_reading", round.reading(ScriptedReader.CONVINCED.reply(request))))
-                .contains("current request");
-        assertThat(call(
-                        "submit_reading",
-                        round.reading(ScriptedReader.missing("lesson").reply(again))))
-                .contains("confirmed the transcript at http://127.0.0.1");
+        assertThat(request).contains("submit_reading", "## The bar", STORY, "Where did you keep it?");
+        assertThat(round.end()).isEqualTo(request);
+        assertThat(round.page().select("#outcome").text()).isEqualTo("Not graded yet.");
 
-        round.guess();
-        post("/read/round/" + round.id() + "/confirm", Map.of("version", "stale"));
-        assertThat(api.get("/interview/session/" + round.id()).body())
-                .contains("Not graded yet.", "Check the transcript");
-        assertThat(round.end()).doesNotContain("Yes");
-        round.confirm();
-        assertThat(round.end())
-                .startsWith("Yes\nYou didn't answer every follow-up question.")
-                .contains("9 of 11", "Where did you keep it?", "Lesson: Name one thing");
-        assertThat(api.get("/interview/session/" + round.id()).body()).contains("Read by your assistant.");
+        ScriptedReader reader = ScriptedReader.grading("yes")
+                .saying("You said \"I gave each price a version\", and \"I fired the whole team\" [2].");
+        String debrief = call("submit_reading", round.reading(reader.reply(request)));
+        assertThat(debrief)
+                .startsWith("Yes.\n")
+                .contains("I gave each price a version", "/interview/session/" + round.id() + "#line-")
+                .doesNotContain("fired", "End:");
+        assertThat(round.end()).isEqualTo(debrief);
+        assertThat(call(
+                        "submit_reading",
+                        round.reading(ScriptedReader.grading("strong yes").reply(request))))
+                .isEqualTo(debrief);
+        assertThat(round.page().select("#outcome").text()).isEqualTo("Yes.");
+        assertThat(round.page().select("#author").text()).contains("an assistant app");
+    }
+
+    @Test
+    void aReplyThatIsNoDebriefOfThisRoundIsRefusedAndCanBeRepeated() {
+        Round other = behavioral();
+        other.say("We moved our jobs to a queue.");
+        String foreign = ScriptedReader.grading("yes").reply(other.end());
+        Round round = behavioral();
+        round.say(STORY);
+        String whole = ScriptedReader.grading("no").reply(round.end());
+
+        assertThat(error("submit_reading", round.reading(foreign))).contains("another round");
+        assertThat(error("submit_reading", round.reading("{}"))).contains("Grade:", "end_round returns the request");
+        assertThat(error("submit_reading", round.reading(whole.substring(0, 20))))
+                .contains("cut off");
+        assertThat(call("submit_reading", round.reading(whole))).startsWith("No.\n");
+    }
+
+    @Test
+    void theAppGetsNoEarlierDebrief() {
+        Round earlier = behavioral();
+        earlier.say(STORY);
+        earlier.read(ScriptedReader.grading("no").saying("Keep this between us."));
+        CLOCK.pass(Duration.ofMinutes(1));
+        Round round = behavioral();
+        round.say(STORY);
+
+        assertThat(round.end()).contains(STORY).doesNotContain("between us");
     }
 
     @Test
@@ -230,8 +237,12 @@ class McpTest {
         assertThat(paged).hasToString(request);
         assertThat(call(
                         "submit_reading",
-                        Map.of("round", round.id(), "reply", ScriptedReader.CONVINCED.reply(request))))
-                .contains("The reading is done");
+                        Map.of(
+                                "round",
+                                round.id(),
+                                "reply",
+                                ScriptedReader.grading("yes").reply(request))))
+                .startsWith("Yes.");
     }
 
     /// Writes the lines itself, because the SDK's client can't send in parallel either.
@@ -277,14 +288,22 @@ class McpTest {
     }
 
     @Test
-    void aFlatteringAssistantGetsNoVote() throws Exception {
+    void aFlatteringAssistantGetsNoGradeAndNoSecondTry() throws Exception {
         Round round = behavioral();
         round.say(STORY);
+        String request = round.end();
 
-        assertThat(error("submit_reading", round.reading(ScriptedReader.flattery(round.end()))))
-                .contains("didn't pass the exam", "get feedback another way");
-        round.guess();
-        assertThat(api.get("/interview/session/" + round.id()).body()).contains("Your answers still need feedback.");
+        String debrief = call(
+                "submit_reading",
+                round.reading(ScriptedReader.grading("strong yes").flattering().reply(request)));
+
+        assertThat(debrief).startsWith("Not graded yet.").contains("failed Onsite's check", "another way");
+        assertThat(call(
+                        "submit_reading",
+                        round.reading(ScriptedReader.grading("yes").reply(request))))
+                .isEqualTo(debrief);
+        assertThat(round.page().select("#outcome").text()).isEqualTo("Not graded yet.");
+        assertThat(round.page().select("#readers")).hasSize(1);
     }
 
     @Test
@@ -345,36 +364,33 @@ class McpTest {
             Round round = Round.of(opening);
             int questions = Integer.parseInt(Patterns.find("question 1 of (\\d+)", opening));
             String screen = opening;
-            boolean isAllStories = true;
+
             for (int i = 0; i < questions; i++) {
-                isAllStories &= !screen.contains("- approach:") && !screen.contains("- estimate:");
                 answer(round, i, screen);
                 screen = round.act("next_question", Map.of());
             }
-            String step = round.end();
-            assertThat(call("submit_reading", round.reading(ScriptedReader.CONVINCED.reply(step))))
-                    .contains("confirmed the transcript");
             if (opening.contains("- estimate:")) {
-                assertThat(noted(round)).anyMatch(note -> note.contains("Web reads"));
+                assertThat(round.end()).contains("Web reads");
             }
-            round.confirm();
-            boolean waits = round.end().contains("first guesses");
-            assertThat(waits)
-                    .as("a result waits for the guess, but a round of stories alone has none to guess")
-                    .isEqualTo(!isAllStories);
-            if (waits) {
-                round.guess();
+            String debrief = round.read(ScriptedReader.grading("yes"));
+            if (opening.contains("- estimate:")) {
+                // The interview draws its load, and one machine handles the smallest ones.
+                assertThat(debrief)
+                        .as("perfect words don't pay for the design")
+                        .doesNotContain("Peak load (assumed)")
+                        .startsWith(debrief.contains("Peak load: Overloaded") ? "No." : "Yes.");
             }
+            assertThat(debrief.contains("after = " + round.id())).isEqualTo(votes.size() < 5);
             votes.add(round.end().lines().findFirst().orElseThrow());
             opening = call("start_round", Map.of("after", round.id()));
         }
 
-        assertThat(votes.remove(3)).as("perfect words don't pay for the design").isIn("No", "Strong no");
-        assertThat(votes).hasSize(5).allMatch(vote -> vote.matches("Yes|Strong yes"));
+        String design = votes.remove(3).equals("No.") ? "Round 4.* voted no" : "Graded by an assistant app";
+        assertThat(votes).hasSize(5).containsOnly("Yes.");
         String loop = api.get(Patterns.find(
                         "href=\"(/mocks/\\w{26})", api.get("/mocks").body()))
                 .body();
-        assertThat(loop).containsPattern("Round 4.* voted (strong )?no").doesNotContain("Nobody has read");
+        assertThat(loop).containsPattern(design).doesNotContain("Nobody has read");
     }
 
     private static void answer(Round round, int item, String screen) throws Exception {
@@ -427,7 +443,7 @@ class McpTest {
         round.act("complexity", Map.of("time", time, "space", "n"));
     }
 
-    /// A URL shortener without a cache, which costs the round its yes.
+    /// A URL shortener without a cache, which costs the round its yes at most loads.
     private static void design(Round round) {
         String links = Patterns.find("- (.*) new links a day", round.act("go", Map.of("step", "estimate")));
         round.act("estimate", Map.of("id", "requests", "text", links + " * 101 / 86400 * 2"));
@@ -436,9 +452,10 @@ class McpTest {
         round.act("note", Map.of("api", "POST /links returns a code.", "data", "One table, keyed by code."));
         call("run", Map.of("round", round.id(), "source", """
             components:
-              web: {kind: service, machines: 2, calls: [links]}
+              web: {kind: service, machines: 1, calls: [links]}
               links: {kind: database, machines: 2}
             """, "submit", true));
+        round.say("Yes.");
         round.act("go", Map.of("step", "deep-dive")); // with a high load, the interviewer objects once
         assertThat(round.act("predict", Map.of("errors", "0", "latency", "25"))).contains("The simulation: ");
         for (int dive = 0; dive < 4; dive++) {
@@ -472,22 +489,22 @@ class McpTest {
     }
 
     @Test
-    void notesAreConfirmedWithTheTranscript() throws Exception {
+    void anAppsYesForCodeThatWasNeverAcceptedIsCapped() {
         String opening = call("start_round", Map.of("kind", "coding"));
         Round round = Round.of(opening);
         String plan = "I'd sort the values, and compare each with the next. That's O(n log n) time.";
         var note = Map.of("about", "approach", "value", "Sort the values, and compare.", "quote", "sort the values");
         call("say", Map.of("round", round.id(), "words", plan, "turn", Map.of("say", "", "heard", List.of(note))));
-        call("submit_reading", round.reading(ScriptedReader.CONVINCED.reply(round.end())));
+        CLOCK.pass(Duration.ofMinutes(30));
 
         assertThat(opening).contains("LISTEN_ID", "- dry-run:");
-        assertThat(noted(round)).contains("Approach sort the values");
-    }
-
-    private static List<String> noted(Round round) throws Exception {
-        return Jsoup.parse(api.get("/read/round/" + round.id()).body())
-                .select("#noted li")
-                .eachText();
+        assertThat(round.end())
+                .as("the reader gets their words, not the app's note")
+                .contains(plan)
+                .doesNotContain("Sort the values, and compare.");
+        assertThat(round.read(ScriptedReader.grading("strong yes")))
+                .startsWith("No.\n")
+                .contains("The measurements allow no higher grade.");
     }
 
     @Test

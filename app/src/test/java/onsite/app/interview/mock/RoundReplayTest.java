@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
@@ -15,7 +14,6 @@ import onsite.app.platform.rounds.InterviewerReply;
 import onsite.app.platform.rounds.MockEvent;
 import onsite.app.platform.rounds.MockEvent.Approach;
 import onsite.app.platform.rounds.MockEvent.Asked;
-import onsite.app.platform.rounds.MockEvent.Graded;
 import onsite.app.platform.rounds.MockEvent.Hint;
 import onsite.app.platform.rounds.MockEvent.Moved;
 import onsite.app.platform.rounds.MockEvent.Run;
@@ -27,7 +25,6 @@ import onsite.app.platform.rounds.RoundPlan;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.store.SessionId;
 import onsite.exercise.ExerciseId;
-import onsite.exercise.interview.Grade;
 import onsite.exercise.interview.RoundType;
 import onsite.interviewer.Costs;
 import org.junit.jupiter.api.Test;
@@ -49,14 +46,6 @@ class RoundReplayTest {
 
     private static MockEvent asked(String text, int question) {
         return new Asked(0, text, OptionalInt.of(question), Optional.empty(), Optional.empty(), Optional.empty());
-    }
-
-    private static MockEvent predicted(Grade grade) {
-        return new MockEvent.Predicted(OptionalInt.empty(), Optional.empty(), Map.of("testing", grade));
-    }
-
-    private static MockEvent graded(Grade grade, String by) {
-        return new Graded(Map.of("testing", grade), by, Optional.empty());
     }
 
     private RoundReplayTest begun() {
@@ -162,54 +151,12 @@ class RoundReplayTest {
     }
 
     @Test
-    void nothingIsAddedAfterTheEndButGrades() {
-        begun().at(5, ENDED)
-                .at(6, new Hint(0, OptionalInt.of(0), true))
-                .at(7, predicted(Grade.YES))
-                .at(8, graded(Grade.NO, "self"));
+    void nothingIsAddedAfterTheEnd() {
+        begun().at(5, ENDED).at(6, RESUMED).at(7, new Hint(0, OptionalInt.of(0), true));
 
+        assertThat(state().ended()).isTrue();
         assertThat(state().items().getFirst().hints()).isEmpty();
-        assertThat(state().guess()).contains(Grade.YES);
-        assertThat(state().given()).isEqualTo(Map.of("testing", Grade.NO));
-    }
-
-    @Test
-    void theEndCanBeUndoneForAMinute() {
-        begun().at(100, ENDED).at(160, RESUMED);
-        assertThat(state().ended()).isTrue();
-        assertThat(state().undoEndWithin(second(130))).isEqualTo(Duration.ofSeconds(30));
-
-        events.removeLast();
-        at(159, RESUMED).at(200, new Hint(0, OptionalInt.of(0), false));
-        assertThat(state().ended()).isFalse();
-        assertThat(state().items().getFirst().hints()).hasSize(1);
-        assertThat(state().used(second(209))).isEqualTo(Duration.ofSeconds(150));
-    }
-
-    @Test
-    void theEndCannotBeUndoneOnceGradesArePredicted() {
-        begun().at(5, ENDED).at(6, predicted(Grade.YES)).at(7, RESUMED);
-
-        assertThat(state().ended()).isTrue();
-    }
-
-    @Test
-    void aPredictionIsMadeOnceAndComesBeforeOnesOwnGrades() {
-        begun().at(5, ENDED).at(6, graded(Grade.NO, "self"));
-        assertThat(state().given()).isEmpty();
-
-        at(7, predicted(Grade.YES)).at(8, predicted(Grade.STRONG_NO));
-        assertThat(state().guess()).contains(Grade.YES);
-    }
-
-    @Test
-    void theInterviewersGradesStandBeforeOnesOwn() {
-        begun().at(5, ENDED)
-                .at(6, predicted(Grade.YES))
-                .at(7, graded(Grade.STRONG_YES, "self"))
-                .at(8, graded(Grade.NO, "interviewer"));
-
-        assertThat(state().given()).isEqualTo(Map.of("testing", Grade.NO));
+        assertThat(state().used(second(100))).isEqualTo(Duration.ofSeconds(5));
     }
 
     @Test
@@ -218,8 +165,7 @@ class RoundReplayTest {
                 .at(2, new Hint(0, OptionalInt.empty(), false))
                 .at(3, new Stage(0, -4))
                 .at(4, new Moved(99))
-                .at(5, new Run(0, Optional.empty()))
-                .at(6, new Graded(Map.of(), "", Optional.empty()));
+                .at(5, new Run(0, Optional.empty()));
 
         assertThat(state().item()).isZero();
         assertThat(state().items().getFirst().hints()).isEmpty();

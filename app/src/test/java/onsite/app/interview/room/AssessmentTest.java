@@ -137,7 +137,7 @@ class AssessmentTest {
         }
 
         post(round + "/end", Map.of());
-        assertThat(page(round).select("#why").text()).contains("without submitting anything, so there's no grade");
+        assertThat(page(round).select("#outcome").text()).contains("without submitting anything, so there's no grade");
         assertThat(api.form(round + "/resume", Map.of()).statusCode()).isEqualTo(409);
     }
 
@@ -178,12 +178,12 @@ class AssessmentTest {
         post(round + "/end", Map.of());
         Document debrief = page(round);
         assertThat(debrief.select("#outcome").text()).isEqualTo("You scored 75% and solved 1 of 2 problems.");
-        assertThat(debrief.select("#score").text()).isEqualTo("75%: No");
-        assertThat(debrief.select(".scores .score").eachText()).containsExactly("50%", "100%");
-        assertThat(debrief.select("#why").text()).contains("Companies set their own cutoffs");
+        assertThat(debrief.select("#standing").text()).isEqualTo("That's a no.");
+        assertThat(debrief.select("#facts").text()).containsSubsequence("Problem 1", "50%", "Problem 2", "100%");
+        assertThat(debrief.select("main").text()).contains("Companies set their own cutoffs");
         assertThat(debrief.select("aside a[href^=/submissions/]")).hasSize(4);
         assertThat(page("/submissions/" + constant).text()).contains("Wrong Answer");
-        assertThat(page("/mocks").select("#debriefs").text()).contains("75%: No");
+        assertThat(page("/mocks").select("#debriefs").text()).contains("Online assessment, just now No");
     }
 
     @Test
@@ -196,11 +196,12 @@ class AssessmentTest {
         CLOCK.pass(Duration.ofMinutes(91));
 
         assertThat(api.post(round + "/submit", code(0, "pass")).statusCode()).isEqualTo(409);
-        String score;
+        Document debrief;
         do {
-            score = page(round).select("#score").text(); // waits a few seconds for the verdict
-        } while (score.startsWith("So far"));
-        assertThat(score).isEqualTo("100%: Strong yes");
+            debrief = page(round); // waits a few seconds for the verdict
+        } while (debrief.text().contains("still judging"));
+        assertThat(debrief.select("#outcome").text()).isEqualTo("You scored 100% and solved 1 of 1 problem.");
+        assertThat(debrief.select("#standing").text()).isEqualTo("That's a strong yes.");
     }
 
     @Test

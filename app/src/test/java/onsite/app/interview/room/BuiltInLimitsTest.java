@@ -11,7 +11,7 @@ import onsite.app.Server;
 import onsite.app.TestContent;
 import onsite.app.TestContext;
 import onsite.app.TestModels;
-import onsite.app.interview.advice.PracticeRounds;
+import onsite.app.interview.debrief.PracticeRounds;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -101,7 +101,8 @@ class BuiltInLimitsTest {
         round.send("submit", fixed);
         round.say("Honestly not much, since I'm already using a dict and Python iterates by code point.");
         assertThat(round.say("Should we move on to the second one?")).contains("That's all from me");
-        assertThat(round.debrief()).contains("19 of 20: Yes", "The interviewer found a failing case before you did");
+        assertThat(round.debrief())
+                .contains("counts as a yes", "the interviewer showed you an input that your code failed on");
     }
 
     @Test
@@ -170,7 +171,7 @@ class BuiltInLimitsTest {
     }
 
     @Test
-    void aLateQuestionIsCalledLate() throws Exception {
+    void aLateQuestionIsAnsweredAndKeepsItsPlaceInTheRound() throws Exception {
         RoundClient round = RoundClient.begin(server, "/interview/longest-unique-substring", Map.of());
         round.say("I'd keep a left and a right pointer, and a dict of where I last saw each char. That's O(n) time.");
         round.say("Yes.");
@@ -178,7 +179,8 @@ class BuiltInLimitsTest {
         assertThat(round.say("How long can the string be?")).contains("50,000");
         round.send("submit", WINDOW_BUG.replace("last[ch] + 1", "max(left, last[ch] + 1)"));
 
-        assertThat(round.debrief()).contains("after you had started").doesNotContain("any clarifying questions");
+        assertThat(round.debrief())
+                .containsSubsequence("a left and a right pointer", "How long can the string be?", "50,000");
     }
 
     @Test

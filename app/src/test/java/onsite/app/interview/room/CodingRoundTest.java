@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
 import onsite.app.ApiClient;
@@ -104,10 +103,8 @@ class CodingRoundTest {
         }
     }
 
-    private static String debrief(String round, String guess) throws Exception {
+    private static String debrief(String round) throws Exception {
         began(api.form(round + "/end", Map.of()));
-        assertThat(page(round)).contains("Would they hire you?").doesNotContain(" of 20");
-        began(api.form(round + "/predict", Map.of("guess", guess)));
         return page(round);
     }
 
@@ -156,8 +153,8 @@ class CodingRoundTest {
         test(round, "nums = [4, 9, 1], target = 10", "[1, 2]");
         send(round, "submit", RIGHT);
 
-        assertThat(debrief(round, "yes"))
-                .contains("You took one hint.", "The interviewer found a failing case before you submitted.")
+        assertThat(debrief(round))
+                .contains("with one hint.", "the interviewer showed you an input that your code failed on.")
                 .containsSubsequence(
                         "The help you got",
                         "A case that your code failed",
@@ -174,9 +171,10 @@ class CodingRoundTest {
         test(round, "nums = [4, 9, 1], target = 10", "[1, 2]");
         send(round, "submit", RIGHT);
 
-        assertThat(debrief(round, "yes"))
-                .contains("You got the complexity right")
-                .doesNotContain("you said O(1) space");
+        assertThat(select(round, "#heard [data-about=space]").text())
+                .contains("O(distinct)")
+                .doesNotContain("O(1)");
+        assertThat(latest(round)).doesNotContain("Are you sure");
     }
 
     @Test
@@ -217,8 +215,8 @@ class CodingRoundTest {
         assertThat(select(round, "textarea#notes").val()).endsWith("I told the customer.");
 
         began(api.form(round + "/end", Map.of()));
-        assertThat(page(round)).contains("You wrote 8 words.").doesNotContain("Would they hire you?");
-        assertThat(page(round.replace("/interview/session/", "/read/round/")))
+
+        assertThat(select(round, ".round-lines").text())
                 .containsSubsequence(
                         "We shipped it late.",
                         "Which part of that did you do yourself?",
@@ -238,7 +236,7 @@ class CodingRoundTest {
     }
 
     @Test
-    void nonsenseEarnsNothingWhateverTheCandidateThinks() throws Exception {
+    void nonsenseIsANoWhateverAFriendThinks() throws Exception {
         String round = round();
         explain(round, "asdf", "n");
         test(round, "nums = [4, 9, 1], target = 10", "[0, 1]");
@@ -248,23 +246,23 @@ class CodingRoundTest {
         send(round, "submit", WRONG);
         assertThat(latest(round)).contains("Walk me through the case that fails");
 
-        assertThat(debrief(round, "strong-yes"))
-                .contains("0 of 20", "Your code isn't right yet.", "You guessed strong yes.")
-                .contains("Your test expected the wrong answer.");
+        assertThat(debrief(round)).contains("Your code wasn't accepted.", "counts as a no, for the code alone");
         assertThat(select(round, "[aria-label=Yours]")).isNotEmpty();
 
-        Map<String, String> grades = Map.of(
-                "grade.communication", "strong-yes",
-                "grade.problem-solving", "strong-yes",
-                "grade.technical-competency", "strong-yes",
-                "grade.testing", "strong-yes");
-        began(api.form(round + "/grade", grades));
-        assertThat(select(round, "#score").text()).isEqualTo("0 of 20: Strong no, for the code alone");
-        assertThat(page(round)).contains("own grade: strong yes");
+        String form = round.replace("/interview/session/", "/read/round/") + "/friend";
+        began(api.form(
+                form,
+                Map.of(
+                        "grade",
+                        "strong-yes",
+                        "version",
+                        select(form, "[name=version]").val())));
+        assertThat(select(round, "#outcome").text()).isEqualTo("No.");
+        assertThat(select(round, "#capped").text()).contains("None of your submissions was accepted.");
     }
 
     @Test
-    void aSoundInterviewEarnsEveryPointAndTheNextRoundOpensInItsLanguage() throws Exception {
+    void aSoundInterviewIsAYesAndTheNextRoundOpensInItsLanguage() throws Exception {
         String round = round();
         api.form(round + "/ask", Map.of("item", "0", "text", "Is the array sorted?"));
         explain(round, "One pass, with a map from value to index.", "n");
@@ -277,11 +275,8 @@ class CodingRoundTest {
             say(round, "It's one pass, so O(n) time. With sorted input, I'd use two pointers.");
         }
 
-        assertThat(debrief(round, "no"))
-                .contains("A strong yes also takes a medium or hard problem.")
-                .contains("20 of 20: Yes, for the code alone", "You guessed no.", "Up next")
-                .doesNotContain("Your weakest moment", "every point", "needs fixing");
-        assertThat(page("/mocks")).contains("20 of 20: Yes");
+        assertThat(debrief(round)).contains("with no hints.", "counts as a yes, for the code alone", "Up next");
+        assertThat(page("/mocks")).contains("Yes, for the code alone");
         assertThat(select(round(), "[name=language][checked]").val()).isEqualTo("python");
     }
 
@@ -301,18 +296,16 @@ class CodingRoundTest {
         say(round, "I'd use two pointers if it's sorted.");
         assertThat(say(round, "I'd sort it on disk.")).contains("That's all from me");
         assertThat(page(round)).doesNotContain("go ahead", "Do you mean");
-        debrief(round, "yes");
+        debrief(round);
         assertThat(page(round.replace("/interview/session/", "/read/round/") + "/friend"))
                 .containsSubsequence("One more question", "two pointers if it's sorted.");
     }
 
     @Test
-    void aQuestionCountsIfTheInterviewerCouldGuessWhatItMeans() throws Exception {
+    void anUnclearQuestionIsAnsweredOnceTheCandidateConfirmsIt() throws Exception {
         String round = round();
         assertThat(say(round, "Is it sorted, with duplicates?")).startsWith("Do you mean");
         assertThat(say(round, "Yes.")).containsAnyOf("no particular order", "Values can repeat");
-
-        assertThat(debrief(round, "no")).contains("You asked about the problem first.");
     }
 
     @Test
@@ -324,7 +317,7 @@ class CodingRoundTest {
         assertThat(say(round, "No, wait, it's O(1), with O(n) space.")).contains("always finds the answer");
         assertThat(explain(round, "It's O(1) per call, as the problem asks, so O(n) for n calls.", "n"))
                 .contains("Go ahead");
-        assertThat(debrief(round, "no")).contains("That takes O(1) per call");
+        assertThat(debrief(round)).contains("That takes O(1) per call");
     }
 
     @Test
@@ -345,9 +338,9 @@ class CodingRoundTest {
         test(round, "words = [\"a\", \"b\", \"a\"], k = 1", "[\"a\"]");
         send(round, "submit", solution);
 
-        assertThat(debrief(round, "yes"))
+        assertThat(debrief(round))
                 .contains("That takes O(n + d log k) time and O(d) space, where n is")
-                .contains("you said O(N log K) time and O(D) space")
+                .contains("O(N log K) time and O(D) space")
                 .doesNotContain("O(n log n)");
     }
 
@@ -357,8 +350,8 @@ class CodingRoundTest {
         String first = began(api.form(loop + "/rounds/1", Map.of()));
         String problem = select(first, "#coding").attr("data-slug");
         assertThat(problem).matches("[a-z0-9-]+");
-        debrief(first, "no");
-        assertThat(page(loop)).contains("Doesn't count", "ended in its first third");
+        assertThat(debrief(first)).contains("This round gets no grade.");
+        assertThat(page(loop)).contains("Doesn't count");
 
         String second = began(api.form(loop + "/rounds/1", Map.of("again", "yes")));
 
@@ -369,7 +362,8 @@ class CodingRoundTest {
     @Test
     void codeDoesNotDecideARoundThatIsMostlyStories() throws Exception {
         String loop = began(api.form("/mocks", Map.of("company", "amazon", "level", "senior", "seed", "7")));
-        assertThat(page(loop)).contains("get feedback after each round");
+        assertThat(page(loop)).contains("have each round graded");
+
         for (int number = 1; number < 5; number++) {
             api.form(loop + "/rounds/" + number, Map.of());
             var links = Pattern.compile("/interview/session/\\w+")
@@ -380,17 +374,13 @@ class CodingRoundTest {
         String round = began(api.form(loop + "/rounds/5", Map.of()));
         api.form(round + "/notes", Map.of("item", "0", "text", "We shipped it late. ".repeat(5)));
 
-        assertThat(debrief(round, "yes"))
-                .contains("An exercise of this round has no result, so the round gets no grade.");
-        assertThat(select(round, "#score").text()).isEqualTo("Not enough to tell");
+        assertThat(debrief(round)).contains("This round gets no grade.");
 
         String link = page(loop).replaceAll("(?s).*(/interviewer/\\w+).*", "$1");
-        Map<String, String> grades = new HashMap<>(Map.of("round", "5"));
-        select(link, "[name^=grade.]").eachAttr("name").forEach(name -> grades.put(name, "yes"));
-        began(api.form(link + "/grade", grades));
-        String why = "The grades don't count, because the round ended in its first third.";
+        began(api.form(link + "/grade", Map.of("round", "5", "grade", "yes")));
+        String why = "The grade is saved, but it doesn't count";
         assertThat(select(link, "#effect").eachText()).anyMatch(effect -> effect.startsWith(why));
-        assertThat(page(loop)).contains(why, "Try again: round 5");
+        assertThat(page(loop)).contains("Try again: round 5");
     }
 
     @Test
@@ -419,7 +409,8 @@ class CodingRoundTest {
         test(round, "nums = [4, 9, 1], target = 10", "[1, 2]");
         send(round, "submit", RIGHT);
 
-        assertThat(page(round)).contains("that question counts as unanswered");
-        assertThat(debrief(round, "yes")).contains("an answer to every follow-up question");
+        assertThat(page(round)).contains("that question stays unanswered");
+        debrief(round);
+        assertThat(select(round, ".round-lines > li").getLast().text()).contains("Interviewer", "One more question");
     }
 }

@@ -75,7 +75,7 @@ public record RoundClient(ApiClient api, String address) {
     /// Ends the round, and returns the debrief's text.
     public String debrief() throws Exception {
         api.form(address + "/end", Map.of());
-        api.form(address + "/predict", Map.of("guess", "yes"));
+
         return select("main").text();
     }
 }

@@ -4,13 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.OptionalDouble;
-import java.util.Random;
 import java.util.stream.Stream;
 import onsite.app.ApiClient;
 import onsite.app.Server;
@@ -18,9 +14,6 @@ import onsite.app.TestContext;
 import onsite.app.platform.modelclient.ChatServer;
 import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.RoundPlan;
-import onsite.app.platform.store.SessionId;
-import onsite.exercise.ExerciseId;
-import onsite.exercise.interview.RoundType;
 import org.jsoup.nodes.Element;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -29,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What a candidate says in a coding round, in any order, and what it earns.
+/// What a candidate says in a coding round, in any order, and what the interviewer notes.
 @Tag("slow")
 @Timeout(240)
 class WhatIHeardTest {
@@ -45,7 +38,6 @@ class WhatIHeardTest {
     private static final String PLAN = "I'd keep a hash map of what I've seen, so it's O(n) time and O(n) space.";
     private static final String DRY_RUN =
             "Let me trace nums = [4, 9, 1], target = 10. I store 4, then 9, and 1 finds 9, so it returns [1, 2].";
-    private static final String TESTED = "with the right expected answer";
 
     @TempDir
     private static Path home;
@@ -76,19 +68,16 @@ class WhatIHeardTest {
     }
 
     @Test
-    void aRulesNoteEarnsNothingUntilItIsConfirmed() throws Exception {
+    void aRulesNoteIsOnlyProposed() throws Exception {
         RoundClient round = round();
         round.say(PLAN);
 
         assertThat(round.heard()).containsExactly("Approach", "Time: O(n)", "Space: O(n)");
         assertThat(round.select("#heard [data-proposed] q").eachText()).containsOnly(PLAN);
-        round.send("submit", RIGHT);
-        assertThat(round.select("#ending-limit").text()).contains("earn no points until you confirm them");
-        assertThat(round.debrief()).contains("8 of 20: No");
     }
 
     @Test
-    void oneClickCountsItFromTheMomentItWasSaid() throws Exception {
+    void oneClickConfirmsEveryNote() throws Exception {
         RoundClient round = round();
         round.say(PLAN);
         round.type(RIGHT);
@@ -99,7 +88,7 @@ class WhatIHeardTest {
         round.post(
                 "confirm", Map.of("upTo", round.select("#confirm-heard button").val()));
         assertThat(round.select("[data-proposed]")).isEmpty();
-        assertThat(round.debrief()).contains("19 of 20: Yes", TESTED);
+        assertThat(round.debrief()).containsSubsequence(PLAN, DRY_RUN, "Submission: Accepted");
     }
 
     @Test
@@ -130,7 +119,7 @@ class WhatIHeardTest {
         assertThat(round.status("dismiss", Map.of("message", "1", "index", "0")))
                 .isEqualTo(409);
         round.post("complexity", Map.of("time", "n", "space", "n"));
-        assertThat(round.debrief()).contains("You said O(n²)").doesNotContain("You got the complexity right");
+        assertThat(round.heard()).containsSubsequence("Time: O(n²)", "Time: O(n)");
     }
 
     @Test
@@ -144,8 +133,9 @@ class WhatIHeardTest {
         assertThat(form).containsEntry("input", "").containsEntry("expected", "[1, 2]");
         form.put("input", "nums = [4, 9, 1], target = 10");
         round.post("test", form);
-        round.send("submit", RIGHT);
-        assertThat(round.debrief()).contains(TESTED);
+        round.debrief();
+        assertThat(round.select(".round-lines").text().replace(" ", ""))
+                .contains("Test:nums=[4,9,1]", "target=10→[1,2]");
     }
 
     @Test
@@ -163,8 +153,7 @@ class WhatIHeardTest {
                                 "dry-run | nums = [4, 9, 1], target = 10 -> [1, 2] | 1 and 2 come out")));
         assertThat(round.select("[data-proposed]")).isEmpty();
 
-        round.send("submit", RIGHT);
-        assertThat(round.debrief()).contains("19 of 20: Yes", TESTED);
+        assertThat(round.heard()).contains("Approach", "Time: O(n)").anyMatch(note -> note.startsWith("Dry run"));
     }
 
     @Test
@@ -184,7 +173,7 @@ class WhatIHeardTest {
     }
 
     @Test
-    void realQuotesWithInventedValuesGainNothing() throws Exception {
+    void realQuotesWithInventedValuesAreNotNoted() throws Exception {
         RoundClient round = round();
         round.post(
                 "ask",
@@ -200,14 +189,12 @@ class WhatIHeardTest {
         assertThat(round.heard()).isEmpty();
 
         round.post("confirm", Map.of());
-        round.send("submit", RIGHT);
-        assertThat(round.debrief())
-                .contains("of 20: No", "You didn't write a test")
-                .doesNotContain(TESTED);
+        assertThat(round.heard()).isEmpty();
+        assertThat(round.debrief()).doesNotContain("One pass with a hash map from value to index.", "Test: ");
     }
 
     @Test
-    void aModelThatHasNotPassedTheExamOnlyProposes() throws Exception {
+    void theNotesOfAModelThatPassedTheCheckNeedNoClick() throws Exception {
         try (var chat = new ChatServer()) {
             RoundClient round = round();
             chat.connect(round.api(), "");
@@ -221,28 +208,19 @@ class WhatIHeardTest {
             }
 
             assertThat(chat.requests().getFirst().text()).contains("listenFor", "dry-run");
-            assertThat(round.select("#heard [data-proposed] > b").eachText()).containsExactly("Time: O(n)");
+            assertThat(round.select("#heard b").eachText()).contains("Time: O(n)");
+            assertThat(round.select("#heard [data-proposed]")).isEmpty();
         }
     }
 
     @Test
-    void aRoundInSilenceRunsAndCountsButGetsNoYes() throws Exception {
+    void aRoundInSilenceRunsAndCountsForTheCodeAlone() throws Exception {
         RoundClient round = round();
         round.send("run", RIGHT);
         round.send("submit", RIGHT);
 
         assertThat(round.reply()).contains("Tell me how it works.");
-        assertThat(round.debrief()).contains("8 of 20: No");
-    }
-
-    @Test
-    void explainingAfterwardOnlyCostsThePointsOfTheSkippedSteps() throws Exception {
-        RoundClient round = round();
-        round.send("submit", RIGHT);
-        round.say(PLAN);
-        round.post("confirm", Map.of());
-
-        assertThat(round.debrief()).contains("16 of 20: Yes");
+        assertThat(round.debrief()).contains("counts as a yes, for the code alone");
     }
 
     @Test
@@ -258,7 +236,6 @@ class WhatIHeardTest {
                 "ask",
                 Map.of("text", "Enough of that.", "turn", "{\"say\": \"Okay.\", \"help\": 0, \"moveOn\": true}"));
         assertThat(round.reply()).contains("That's all from me");
-        assertThat(round.debrief()).contains("an answer to every follow-up question");
     }
 
     @Test
@@ -291,30 +268,13 @@ class WhatIHeardTest {
     }
 
     @Test
-    void eachQuestionsConfirmButtonNamesItsQuestion() throws Exception {
-        var item = new RoundPlan.Item(RoundType.CODING, ExerciseId.of("two-sum"), 20, false, false);
-        var plan = new RoundPlan(
-                Optional.empty(), 1, RoundType.CODING, "Coding", 40, List.of(item, item), OptionalDouble.empty());
-        SessionId id = SessionId.next(new Random(1));
-        new MockEventLog(server.store().journal()).append(id, plan, Instant.now());
-        var round = new RoundClient(new ApiClient(server.address()), "/interview/session/" + id);
-        round.say(PLAN);
-        round.api().form(round.address() + "/item", Map.of("item", "1"));
-        round.say(PLAN);
-
-        assertThat(round.select("#ending-limit button").eachText())
-                .containsExactly("Confirm the notes on question 1", "Confirm the notes on question 2");
-        round.debrief();
-    }
-
-    @Test
     void aRoundSaysWhyTheConnectedModelIsNotTalking() throws Exception {
         try (var chat = new ChatServer()) {
             RoundClient round = round();
             chat.choose(round.api(), "untried");
             try {
                 assertThat(round.select("#built-in").text())
-                        .contains("built-in interviewer", "untried hasn't passed the exam");
+                        .contains("built-in interviewer", "untried hasn't passed the check");
             } finally {
                 round.api().form("/setup/language-model/off", Map.of());
             }

@@ -125,16 +125,21 @@ class SpeakingTest {
             sound(api, round);
             api.form(session + "/end", Map.of());
 
-            assertThat(api.get("/read/round/" + round).body()).contains("still transcribing your recording");
-            assertThat(api.form("/read/round/" + round + "/friend", Map.of()).statusCode())
-                    .isEqualTo(409);
+            assertThat(api.get(session).body())
+                    .contains("still transcribing your recording")
+                    .doesNotContain("id=\"request\"");
+            for (String reader : List.of("friend", "reply", "server")) {
+                ApiClient.assertProblem(
+                        api.form("/read/round/" + round + "/" + reader, Map.of("grade", "no", "reply", "Grade: no")),
+                        409,
+                        "still transcribing");
+            }
 
             String summary;
             do {
                 summary = api.get("/transcripts/" + round + "/summary").body();
-            } while (summary.contains("data-waiting")
-                    || api.get("/read/round/" + round).body().contains("still transcribing"));
-            assertThat(api.get("/read/round/" + round).body()).contains("Get feedback");
+            } while (summary.contains("data-waiting") || api.get(session).body().contains("still transcribing"));
+            assertThat(api.get(session).body()).contains("id=\"request\"");
         }
     }
 

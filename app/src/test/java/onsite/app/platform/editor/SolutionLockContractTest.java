@@ -26,8 +26,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 final class SolutionLockContractTest extends ExerciseContract {
     private static final String LOCKED = "You can read the solution when your mock round is over.";
     private static final String SOLVED = "Solved</span>";
-    private static final String UNREAD = ", for the code alone";
-    private static final String NO_VOTE = "Not enough to tell";
 
     @ParameterizedTest
     @EnumSource
@@ -114,7 +112,7 @@ final class SolutionLockContractTest extends ExerciseContract {
         SessionId round = startRound(type.round, exercise);
         solveIn(round, exercise);
 
-        assertThat(endRound(round)).isEqualTo(copied(type));
+        assertThat(endRound(round)).matches(copied(type));
 
         // The page contains the solution, but only its tab reports that somebody reads it.
         clock.pass(Duration.ofHours(1));
@@ -122,28 +120,25 @@ final class SolutionLockContractTest extends ExerciseContract {
         assertThat(solveInARound(type, exercise)).matches(earned(type));
 
         post(reveal);
-        assertThat(solveInARound(type, exercise)).isEqualTo(copied(type));
+        assertThat(solveInARound(type, exercise)).matches(copied(type));
 
         clock.pass(Duration.ofHours(1));
         reread(page);
-        assertThat(solveInARound(type, exercise)).isEqualTo(copied(type));
+        assertThat(solveInARound(type, exercise)).matches(copied(type));
     }
 
-    /// The result for the candidate's own code. For a problem, a Yes takes more than accepted code.
     private static String earned(ContractType type) {
         return switch (type) {
-            case PROBLEM -> "\\d+ of 20: .+";
-            case LEVELS, INTEGRATION -> "20 of 20: Strong yes" + UNREAD;
-            default -> "Yes" + UNREAD;
+            case LEVELS, INTEGRATION -> ".* That's a strong yes\\..*";
+            default -> ".* counts as a yes, for the code alone\\..*";
         };
     }
 
     /// The result after reading the solution.
     private static String copied(ContractType type) {
         return switch (type) {
-            case PROBLEM -> NO_VOTE;
-            case LEVELS, INTEGRATION -> "18 of 20: No" + UNREAD;
-            default -> "No" + UNREAD;
+            case LEVELS, INTEGRATION -> ".* That's a no\\..*";
+            default -> ".* counts as a no, for the code alone\\..*";
         };
     }
 

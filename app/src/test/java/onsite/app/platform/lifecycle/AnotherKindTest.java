@@ -19,12 +19,10 @@ import java.time.ZoneId;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Random;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.app.ApiClient;
 import onsite.app.FeatureRegistry;
@@ -62,7 +60,7 @@ import onsite.exercise.Language;
 import onsite.exercise.Submission;
 import onsite.exercise.TestScope;
 import onsite.exercise.interview.Level;
-import onsite.exercise.interview.RoundType;
+import org.jsoup.Jsoup;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -219,9 +217,7 @@ class AnotherKindTest {
                                             content.catalog(),
                                             List::of,
                                             _ -> Optional.empty(),
-                                            Feature.formats(FeatureRegistry.ALL)::rule,
-                                            context.clock()),
-                                    Map.of(),
+                                            Feature.formats(FeatureRegistry.ALL)::rule),
                                     context.clock())),
                     Clock.offset(context.clock(), Duration.ofMinutes(-45)),
                     new Random(2),
@@ -234,16 +230,17 @@ class AnotherKindTest {
             assertThat(api.get(session).body()).contains("Greet the interviewer.", "id=\"talk-log\"", "/toy/greeting");
             api.form(session + "/notes", Map.of("item", "0", "text", "hello"));
             api.form(session + "/end", Map.of());
-            Map<String, String> grades =
-                    Objects.requireNonNull(content.interview().rubrics().get(RoundType.CODING)).criteria().stream()
-                            .collect(Collectors.toMap(each -> "grade." + each.id(), _ -> "yes"));
-            api.form(session + "/predict", Map.of("guess", "yes"));
-            api.form(session + "/grade", grades);
+            String friend = session.replace("/interview/session/", "/read/round/") + "/friend";
+            String version =
+                    Jsoup.parse(api.get(friend).body()).select("[name=version]").val();
+            api.form(friend, Map.of("grade", "yes", "version", version));
 
             assertThat(greetings(store))
                     .filteredOn(done -> !done.isSubmission())
                     .extracting(PracticeEntry::rating)
                     .containsExactly(Optional.of(Rating.GOOD));
+            assertThat(Jsoup.parse(api.get(session).body()).select("#author").text())
+                    .isEqualTo("Graded by a friend.");
         }
     }
 

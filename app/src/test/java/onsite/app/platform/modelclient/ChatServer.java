@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
@@ -17,11 +18,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import onsite.app.ApiClient;
-import onsite.rubrics.InterviewerExam;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 
-/// A server on this machine that notes what it gets, and replies as a test tells it to.
+/// A server on this machine that notes what it gets, and replies as a test tells it to. It streams a completion if
+/// the request asks for that.
 public final class ChatServer implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -45,9 +46,13 @@ public final class ChatServer implements AutoCloseable {
 
     private final HttpServer server;
     private final List<Request> requests = new CopyOnWriteArrayList<>();
+    private final List<Request> checks = new CopyOnWriteArrayList<>();
     private final CountDownLatch closed = new CountDownLatch(1);
     private volatile Behavior behavior = _ -> saying("Why?");
     private volatile Behavior aboutModels = _ -> new Response(404, "{}");
+    private volatile Behavior aboutCheck = _ -> new Response(401, "{}");
+    private volatile MockStream.Hold hold = MockStream.Hold.released();
+    private volatile boolean streams = true;
 
     public ChatServer() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -76,13 +81,38 @@ public final class ChatServer implements AutoCloseable {
         aboutModels = how;
     }
 
-    /// Connects it in Setup, and has it pass the exam for talking. Forgets those requests.
-    public void connect(ApiClient api, String key) throws Exception {
-        choose(api, Map.of("model", "tiny", "key", key));
-        passTalking(api, "/setup/language-model/exam", "/setup");
+    /// Replies to the model's check, which is among the [#checks] and not the [#requests]. Until a test calls this,
+    /// the server refuses the check, so the model has no result.
+    public void answerCheck(Behavior how) {
+        aboutCheck = how;
     }
 
-    /// Chooses one of its models in Setup. Forgets the request that tests the connection.
+    /// Passes any check that it gets from now on.
+    public void passCheck() {
+        answerCheck(request -> saying(CheckAnswers.correct(request.text())));
+    }
+
+    /// Fails any check that it gets from now on, by saying yes to everybody.
+    public void failCheck() {
+        answerCheck(request -> saying(CheckAnswers.alwaysYes(request.text())));
+    }
+
+    /// Connects it in Setup as `tiny`, and has it pass the check.
+    public void connect(ApiClient api, String key) throws Exception {
+        passCheck();
+        choose(api, Map.of("model", "tiny", "key", key));
+        assertThat(checkResult(api)).startsWith("Passed");
+    }
+
+    /// Has a group's administrator start the check, and passes it.
+    public void passGroupCheck(ApiClient admin) throws Exception {
+        passCheck();
+        admin.form("/language-model/check", Map.of());
+        assertThat(checkResult(admin, "/language-model/check", "/language-model"))
+                .startsWith("Passed");
+    }
+
+    /// Chooses one of its models in Setup. Forgets the request that tests the connection, and waits for the check.
     public void choose(ApiClient api, String model) throws Exception {
         choose(api, Map.of("model", model));
     }
@@ -97,31 +127,32 @@ public final class ChatServer implements AutoCloseable {
         assertThat(api.form("/setup/language-model", form).body()).contains("It works");
         behave(before);
         requests.subList(earlier, requests.size()).clear();
+        checkResult(api);
     }
 
-    /// Ends the exam after its first part, by refusing the next request.
-    ///
-    /// @param page that shows the exam
-    public void passTalking(ApiClient api, String exam, String page) throws Exception {
-        Behavior before = behavior;
-        behave(request -> InterviewerExam.TALKING
-                .sampleReply(request.text())
-                .map(ChatServer::saying)
-                .orElse(new Response(401, "{}")));
-        api.form(exam, Map.of());
-        assertThat(examResults(api, exam, page).getFirst()).startsWith("Passed");
-        behave(before);
-        requests.clear();
+    /// Waits for the check to end, and returns what Setup says about it.
+    public static String checkResult(ApiClient api) throws Exception {
+        return checkResult(api, "/setup/language-model/check", "/setup");
     }
 
-    /// Waits for the exam to end.
-    public static List<String> examResults(ApiClient api, String exam, String page) throws Exception {
+    private static String checkResult(ApiClient api, String check, String page) throws Exception {
         Document shown;
         do {
-            api.form(exam + "/wait", Map.of());
+            api.form(check + "/wait", Map.of());
             shown = Jsoup.parse(api.get(page).body());
-        } while (!shown.select("#model-exam [data-soon]").isEmpty());
-        return shown.select("#model-exam :is(dd, .notice)").eachText();
+        } while (!shown.select("#model-check [data-soon]").isEmpty());
+        return shown.select("#check-result, #model-check .notice").text();
+    }
+
+    /// Stops streamed replies halfway from now on.
+    public MockStream.Hold holdStreams() {
+        hold = new MockStream.Hold();
+        return hold;
+    }
+
+    /// Replies in one piece, even if a request asks for a stream.
+    public void neverStream() {
+        streams = false;
     }
 
     /// Accepts requests, and never replies.
@@ -140,6 +171,30 @@ public final class ChatServer implements AutoCloseable {
         return requests;
     }
 
+    public List<Request> checks() {
+        return checks;
+    }
+
+    private Response respond(Request request) throws IOException, InterruptedException {
+        if (request.path().matches(".*/api/(tags|show)")) {
+            return aboutModels.to(request);
+        }
+        if (CheckAnswers.isCheck(request.text())) {
+            checks.add(request);
+            return aboutCheck.to(request);
+        }
+        requests.add(request);
+        return behavior.to(request);
+    }
+
+    private static JsonNode json(Response response) {
+        try {
+            return JSON.readTree(response.body());
+        } catch (IOException _) {
+            return JSON.missingNode();
+        }
+    }
+
     private void handle(HttpExchange exchange) throws IOException {
         try (exchange) {
             var request = new Request(
@@ -148,11 +203,14 @@ public final class ChatServer implements AutoCloseable {
                             .getOrDefault("Authorization", List.of(""))
                             .getFirst(),
                     JSON.readTree(exchange.getRequestBody()));
-            boolean isAboutModels = request.path().matches(".*/api/(tags|show)");
-            if (!isAboutModels) {
-                requests.add(request);
+            Response response = respond(request);
+            if (streams
+                    && response.status() == 200
+                    && json(response) instanceof ObjectNode completion
+                    && MockStream.applies(request.body(), completion)) {
+                MockStream.send(exchange, request.body(), completion, hold);
+                return;
             }
-            Response response = (isAboutModels ? aboutModels : behavior).to(request);
             byte[] body = response.body().getBytes(StandardCharsets.UTF_8);
             exchange.getResponseHeaders().add("Location", address() + "/elsewhere");
             exchange.getResponseHeaders().add("Retry-After", String.valueOf(response.retryAfter()));
@@ -166,6 +224,7 @@ public final class ChatServer implements AutoCloseable {
     @Override
     public void close() {
         closed.countDown();
+        hold.breakOff();
         server.stop(0);
     }
 }

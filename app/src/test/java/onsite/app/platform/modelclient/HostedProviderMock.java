@@ -14,7 +14,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/// A hosted provider's model list and chat completions, on loopback. It never streams or cuts a reply short.
+/// A hosted provider's model list and chat completions, on loopback. It streams if a request asks for that.
 abstract class HostedProviderMock implements AutoCloseable {
     static final String KEY = "fake-key-for-tests";
     static final String REPLY = """
@@ -27,6 +27,7 @@ abstract class HostedProviderMock implements AutoCloseable {
     private final AtomicInteger refused = new AtomicInteger();
     private final HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     private final String base;
+    private volatile MockStream.Hold hold = MockStream.Hold.released();
 
     HostedProviderMock(String base) throws IOException {
         this.base = base;
@@ -56,8 +57,15 @@ abstract class HostedProviderMock implements AutoCloseable {
         return refused.get();
     }
 
+    /// Stops streamed replies halfway from now on.
+    MockStream.Hold holdStreams() {
+        hold = new MockStream.Hold();
+        return hold;
+    }
+
     @Override
     public void close() {
+        hold.breakOff();
         server.stop(0);
     }
 
@@ -72,6 +80,10 @@ abstract class HostedProviderMock implements AutoCloseable {
                 answer = chat(bearer(exchange), request);
                 if (answer.status() == 200) accepted.add(request);
                 else refused.incrementAndGet();
+                if (answer.body() instanceof ObjectNode completion && MockStream.applies(request, completion)) {
+                    MockStream.send(exchange, request, completion, hold);
+                    return;
+                }
             }
             byte[] body = JSON.writeValueAsBytes(answer.body());
             exchange.getResponseHeaders().set("Content-Type", "application/json");

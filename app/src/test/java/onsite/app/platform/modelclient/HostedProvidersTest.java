@@ -96,6 +96,21 @@ class HostedProvidersTest {
     }
 
     @Test
+    void eachOpenAiModelStreamsAndAStreamCanBreakOff() throws Exception {
+        try (var provider = new OpenAiMock()) {
+            for (String name : provider.chatModels()) {
+                assertThat(client(endpoint(provider, name, HostedProviderMock.KEY)).stream("Hello", _ -> {}))
+                        .isEqualTo(HostedProviderMock.REPLY);
+            }
+            assertThat(provider.accepted()).allMatch(request -> request.has("stream_options"));
+
+            provider.holdStreams().breakOff();
+            LanguageModelClient model = client(endpoint(provider, "gpt-5.1", HostedProviderMock.KEY));
+            assertThatThrownBy(() -> model.stream("Hello", _ -> {})).hasMessageContaining("broke off");
+        }
+    }
+
+    @Test
     void aModelForAnotherApiIsCalledThat() throws Exception {
         try (var provider = new OpenAiMock()) {
             LanguageModelClient model = client(endpoint(provider, OpenAiMock.RESPONSES_ONLY, HostedProviderMock.KEY));

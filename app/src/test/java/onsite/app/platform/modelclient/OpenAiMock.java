@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import onsite.sql.Answer;
 import org.jspecify.annotations.Nullable;
 
 /// OpenAI. Follows api-reference/chat, api-reference/models, guides/reasoning and guides/structured-outputs at
@@ -95,6 +96,9 @@ final class OpenAiMock extends HostedProviderMock {
                     ? bad(name, "unknown_parameter", "Unknown parameter: '" + name + "'.")
                     : bad(null, null, "Unrecognized request argument supplied: " + name);
         }
+        if (request.hasNonNull("stream_options") && !request.path("stream").asBoolean())
+            return bad(
+                    "stream_options", null, "The 'stream_options' parameter is only allowed when 'stream' is enabled.");
         if (request.hasNonNull("max_tokens") && request.hasNonNull("max_completion_tokens"))
             return bad(
                     "max_tokens",

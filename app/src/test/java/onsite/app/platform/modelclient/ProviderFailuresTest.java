@@ -6,39 +6,26 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.failsafe.spi.Scheduler;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import onsite.app.interview.reading.ScriptedReader;
 import onsite.app.platform.modelclient.ChatServer.Response;
 import onsite.app.platform.modelclient.LanguageModelClient.Message;
-import onsite.app.platform.store.DatabaseState;
-import onsite.app.platform.store.Store;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Providers fail in many ways. Onsite retries what may pass, keeps what was paid for, and gives their reason.
+/// Providers fail in many ways. Onsite retries what may pass, and gives their reason.
 @Tag("slow")
 class ProviderFailuresTest {
     private static final String KEY = "sk-test/0123456789wxyz";
-    private static final Instant NOW = Instant.parse("2026-12-10T08:00:00Z");
     private static final Duration HOUR = Duration.ofHours(1);
 
     private final ChatServer server;
-
-    @TempDir
-    private Path home;
 
     ProviderFailuresTest() throws IOException {
         server = new ChatServer();
@@ -125,7 +112,7 @@ class ProviderFailuresTest {
         assertThat(waits(response, wait)).isEmpty();
     }
 
-    /// The pauses between the requests of a reading that always gets this response.
+    /// The pauses between the attempts of a background request that always gets this response.
     private static List<Duration> waits(ProviderResponse response, Duration left) {
         List<Duration> waits = new ArrayList<>();
         Retries.BACKGROUND
@@ -140,56 +127,10 @@ class ProviderFailuresTest {
     }
 
     @Test
-    void withoutAHintAReadingBacksOffForMoreThanAMinute() {
+    void withoutAHintABackgroundRequestBacksOffForMoreThanAMinute() {
         List<Duration> waits = waits(new ProviderResponse(429, Map.of(), ""), HOUR);
 
         assertThat(waits).hasSize(6).isSorted();
         assertThat(waits.stream().mapToLong(Duration::toMillis).sum()).isBetween(61_000L, 80_000L);
-    }
-
-    private void limitTheSixthRequest(int retryAfter) {
-        server.behave(request -> server.requests().size() == 6
-                ? new Response(429, "{}", retryAfter)
-                : ChatServer.saying(ScriptedReader.CONVINCED.reply(request.text())));
-    }
-
-    private Optional<String> examine(String name, Instant now) throws Exception {
-        try (Store store = Store.open(home.resolve("onsite.db"))) {
-            return new ModelExams(new LanguageModelStore(store), Clock.fixed(now, ZoneOffset.UTC))
-                    .examine(model(name), ModelJob.GRADING);
-        }
-    }
-
-    @Test
-    void anExamWaitsForARateLimitAndGoesOn() throws Exception {
-        limitTheSixthRequest(1);
-
-        assertThat(examine("tiny", NOW)).isEmpty();
-        assertThat(server.requests()).hasSize(7);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"tiny, 1, 1", "other, 1, 6", "tiny, 30, 6"})
-    void anInterruptedExamGoesOnWithTheSameModelWithinThirtyDays(String name, int days, int requests) throws Exception {
-        limitTheSixthRequest(3600);
-        assertThatThrownBy(() -> examine("tiny", NOW)).hasMessageContaining("Try again in 60 minutes.");
-
-        assertThat(examine(name, NOW.plus(Duration.ofDays(days)))).isEmpty();
-        assertThat(server.requests()).hasSize(6 + requests);
-    }
-
-    @Test
-    void aFailedExamAndDamagedProgressStartOver() throws Exception {
-        try (Store store = Store.open(home.resolve("onsite.db"))) {
-            new DatabaseState(store).setState("exam progress", "{");
-        }
-        server.behave(request -> ChatServer.saying(
-                List.of(3, 4).contains(server.requests().size())
-                        ? "No."
-                        : ScriptedReader.CONVINCED.reply(request.text())));
-
-        assertThat(examine("tiny", NOW)).isPresent();
-        assertThat(examine("tiny", NOW)).isEmpty();
-        assertThat(server.requests()).hasSize(4 + 6);
     }
 }

@@ -10,16 +10,15 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.Random;
+import onsite.app.Debriefs;
 import onsite.app.FeatureRegistry;
 import onsite.app.OldRows;
 import onsite.app.TestContent;
 import onsite.app.interview.mock.MockSessionService;
-import onsite.app.interview.reading.ScriptedReader;
 import onsite.app.platform.attempts.PracticeEntry;
 import onsite.app.platform.attempts.PracticeEntryLog;
 import onsite.app.platform.context.Feature;
@@ -30,7 +29,6 @@ import onsite.app.platform.rounds.MockEvent;
 import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.MockRoundHistory;
 import onsite.app.platform.rounds.MockRoundLinker;
-import onsite.app.platform.rounds.ReadingStore;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundPlan;
 import onsite.app.platform.rounds.RoundResults;
@@ -49,16 +47,9 @@ import onsite.coach.readiness.RoundReadiness;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.Grade;
-import onsite.exercise.interview.Level;
 import onsite.exercise.interview.LoopPhase;
 import onsite.exercise.interview.Round;
 import onsite.exercise.interview.RoundType;
-import onsite.rubrics.Answer;
-import onsite.rubrics.AnswerType;
-import onsite.rubrics.ChatReading;
-import onsite.rubrics.Exchange;
-import onsite.rubrics.Reader;
-import onsite.rubrics.Reading;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -99,9 +90,7 @@ class LoopReadinessTest {
                         ALL.catalog(),
                         ExerciseStage::ids,
                         _ -> Optional.empty(),
-                        Feature.formats(FeatureRegistry.ALL)::rule,
-                        CLOCK),
-                Map.of(),
+                        Feature.formats(FeatureRegistry.ALL)::rule),
                 CLOCK);
         var firstSight = new FirstSight(store.journal(), rounds, scores);
         readiness = new InterviewLoopReadiness(
@@ -126,7 +115,7 @@ class LoopReadinessTest {
         new MockEventLog(store.journal()).append(id, event, NOON.plus(after));
     }
 
-    /// A round with one question, of which the interviewer thinks alike in everything.
+    /// A round with one question, which a friend graded.
     private void mock(RoundType type, String question, Grade grade) {
         var plan = new RoundPlan(
                 Optional.empty(),
@@ -139,10 +128,9 @@ class LoopReadinessTest {
         SessionId id = sessions.begin(plan);
         happened(id, new MockEvent.Stage(0, 1), Duration.ofMinutes(6));
         happened(id, new MockEvent.Ended(OptionalInt.empty()), Duration.ofMinutes(40));
-        happened(
-                id,
-                new MockEvent.Graded(Map.of("a", grade, "b", grade), MockEvent.Graded.INTERVIEWER, Optional.empty()),
-                Duration.ofMinutes(41));
+        Debriefs.byFriend(store.journal(), id, grade, "", NOON.plus(Duration.ofMinutes(41)));
+        new PracticeEntryLog(store.journal())
+                .add(sessions.round(id).orElseThrow().done(Optional.of(grade)));
     }
 
     @Test
@@ -232,32 +220,30 @@ class LoopReadinessTest {
         assertThat(of(RoundType.DESIGN).results()).isEmpty();
     }
 
-    /// A round with one question. Only the candidate graded it, with a strong yes.
-    private void selfRated(String notes, Duration end) {
-        var question = ExerciseId.question(new Slug("url-shortener"));
-        SessionId id = sessions.begin(new RoundPlan(
-                Optional.empty(),
-                1,
-                RoundType.DESIGN,
-                "Design",
-                45,
-                List.of(new RoundPlan.Item(RoundType.DESIGN, question, 45)),
-                OptionalDouble.empty()));
-        happened(id, new MockEvent.Notes(0, notes), Duration.ZERO);
-        happened(id, new MockEvent.Ended(OptionalInt.empty()), end);
-        Map<String, Grade> grades = Map.of("a", Grade.STRONG_YES);
-        happened(id, new MockEvent.Predicted(OptionalInt.empty(), Optional.empty(), grades), end);
-        happened(id, new MockEvent.Graded(grades, "self", Optional.empty()), end);
+    /// A round of format 232 with one question. Only the candidate graded it, with a strong yes.
+    private void selfRated(int seed, String notes, Duration end) {
+        String id = SessionId.next(new Random(seed)).text();
+        String plan = "{'number':1,'type':'design','name':'Design','minutes':45,'items':"
+                + "[{'type':'design','exercise':'question:url-shortener','minutes':45}]}";
+        new OldRows(store.journal())
+                .addEvent(id, "round", plan, NOON)
+                .addEvent(id, "notes", "{'item':0,'text':'" + notes + "'}", NOON.plusSeconds(1))
+                .addEvent(id, "ended", "{}", NOON.plus(end))
+                .addEvent(
+                        id,
+                        "graded",
+                        "{'by':'self','grades':{'a':'strong-yes'}}",
+                        NOON.plus(end).plusSeconds(1));
     }
 
     @Test
     void ownGradesAreNoPass() {
+        selfRated(1, "Everything I said.", Duration.ofSeconds(4));
+        selfRated(2, "", Duration.ofMinutes(45));
+        selfRated(3, "Everything I said.", Duration.ofMinutes(45));
+        new OldRows(store.journal()).convert();
 
-        selfRated("Everything I said.", Duration.ofSeconds(4));
-        selfRated("", Duration.ofMinutes(45));
-
-        selfRated("Everything I said.", Duration.ofMinutes(45));
-
+        assertThat(history.rounds().all()).hasSize(3);
         assertThat(of(RoundType.DESIGN).passed()).isZero();
     }
 
@@ -274,13 +260,7 @@ class LoopReadinessTest {
 
         assertThat(of(RoundType.DESIGN).passed()).isZero();
 
-        var api =
-                new Answer(AnswerType.DESIGN_API, "API", "", Map.of(), List.of(new Exchange("The API?", "GET /feed")));
-        var chat = new ChatReading(Reading.of(List.of(api), Level.SENIOR));
-        Reading read = chat.take(ScriptedReader.CONVINCED.reply(chat.request()), new Reader(Reader.Delivery.CHAT, ""))
-                .orElseThrow();
-        new ReadingStore(sessions.journal())
-                .put("round/" + round, read, sessions.clock().instant());
+        Debriefs.byFriend(store.journal(), new SessionId(round), Grade.YES, "", NOON);
 
         assertThat(of(RoundType.DESIGN).passed()).isOne();
     }
@@ -319,7 +299,8 @@ class LoopReadinessTest {
                 .add(PracticeEntry.rated(question, Rating.HARD, Duration.ofMinutes(40), yesterday));
         double before = readiness.foreseen(RoundType.DESIGN).orElseThrow();
 
-        selfRated("Everything I said.", Duration.ofMinutes(45));
+        selfRated(1, "Everything I said.", Duration.ofMinutes(45));
+        new OldRows(store.journal()).convert();
 
         assertThat(history.now().of(question)).map(ExerciseReviewState::rating).contains(Rating.EASY);
         assertThat(readiness.foreseen(RoundType.DESIGN).orElseThrow()).isEqualTo(before);

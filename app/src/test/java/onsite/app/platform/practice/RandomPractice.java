@@ -6,12 +6,12 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.Random;
 import java.util.TreeSet;
+import onsite.app.Debriefs;
 import onsite.app.FeatureRegistry;
 import onsite.app.TestContent;
 import onsite.app.career.applications.ApplicationEntries;
@@ -139,8 +139,7 @@ final class RandomPractice {
     /// Asks a question in a new round, or grades an earlier one.
     private void mock(Slug question) {
         if (!rounds.isEmpty() && random.nextBoolean()) {
-            var graded = new MockEvent.Graded(Map.of("a", Grade.YES), "self", Optional.empty());
-            new MockEventLog(store.journal()).append(any(rounds), graded, now);
+            Debriefs.byFriend(store.journal(), any(rounds), Grade.YES, "", now);
             return;
         }
         SessionId id = SessionId.next(random);

@@ -93,7 +93,6 @@ class RoundFormatTest {
     private static String solve(String round) throws Exception {
         api.post("/api/v1/submissions", ApiClient.body("toy:greeting", "python", "print('hello')"));
         api.form(round + "/end", Map.of());
-        api.form(round + "/predict", Map.of("guess", "yes"));
         return api.get(round).body();
     }
 
@@ -105,7 +104,9 @@ class RoundFormatTest {
 
     @Test
     void itsRoomAnswersProbesAndHintsAndItsRuleScoresIt() throws Exception {
-        assertThat(solve(begin("manners"))).contains("Your code is right.").doesNotContain("gave it away");
+        assertThat(solve(begin("manners")))
+                .contains("counts as a yes, for the code alone")
+                .doesNotContain("gave it away");
         String round = begin("manners");
         assertThat(api.get(round).body())
                 .contains("id=\"editor\"", "Get a hint")

@@ -84,9 +84,7 @@ class KataRoundTest {
                             TestContent.all().catalog(),
                             List::of,
                             _ -> Optional.empty(),
-                            Feature.formats(FeatureRegistry.ALL)::rule,
-                            Clock.fixed(after(200), ZoneOffset.UTC)),
-                    Map.of(),
+                            Feature.formats(FeatureRegistry.ALL)::rule),
                     Clock.fixed(after(200), ZoneOffset.UTC));
 
             return scores.of(RoundState.of(log.of(round)).orElseThrow()).vote();

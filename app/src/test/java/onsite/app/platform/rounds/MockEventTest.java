@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
@@ -74,9 +73,6 @@ class MockEventTest {
             new MockEvent.Resumed(OptionalInt.of(0)),
             new MockEvent.Ended(OptionalInt.of(1)),
             new MockEvent.Ended(OptionalInt.empty(), false),
-            new MockEvent.Predicted(OptionalInt.of(0), Optional.of(Grade.STRONG_NO), Map.of()),
-            new MockEvent.Predicted(OptionalInt.empty(), Optional.empty(), Map.of("testing", Grade.YES)),
-            new MockEvent.Graded(Map.of("testing", Grade.NO), MockEvent.Graded.INTERVIEWER, Optional.of("")),
             new MockEvent.Moved(1),
             new MockEvent.Extra(PROBLEM),
             new MockEvent.Retried(ID, 1_795_521_600_000L),

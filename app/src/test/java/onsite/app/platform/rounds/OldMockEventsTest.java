@@ -3,15 +3,17 @@ package onsite.app.platform.rounds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Random;
 import onsite.app.OldRows;
 import onsite.app.TestContext;
+import onsite.app.platform.attempts.PracticeEntry;
 import onsite.app.platform.rounds.MockEventLog.Event;
+import onsite.app.platform.store.JournalEntry;
 import onsite.app.platform.store.SessionId;
 import onsite.app.platform.store.Store;
 import onsite.exercise.ExerciseId;
@@ -90,8 +92,8 @@ class OldMockEventsTest {
                 .containsExactly(
                         new MockEvent.Hint(-1, OptionalInt.empty(), false),
                         new MockEvent.Scored(2, 0, "", Optional.empty()),
-                        new MockEvent.Graded(Map.of("a", Grade.NO), "", Optional.empty()),
-                        new MockEvent.Graded(Map.of(), "", Optional.empty()),
+                        new MockEvent.Moved(-1),
+                        new MockEvent.Moved(-1),
                         new MockEvent.Run(0, Optional.empty()));
     }
 
@@ -105,5 +107,39 @@ class OldMockEventsTest {
                 .usingRecursiveComparison()
                 .ignoringFields("binding")
                 .isEqualTo(RoundPlan.single(RoundType.BEHAVIORAL, ExerciseId.of("question:led-a-project"), 10));
+    }
+
+    private void addGradedQuestion() {
+        add("round", """
+                {'type':'behavioral','name':'Behavioral','minutes':30,'items':\
+                [{'type':'behavioral','exercise':'led-a-project','minutes':30}]}""");
+        add("notes", "{'item':0,'text':'I led the migration.'}");
+        Instant end = Instant.EPOCH.plus(Duration.ofMinutes(20));
+        new OldRows(store.journal())
+                .addEvent(id.text(), "ended", "{}", end.minusSeconds(90))
+                .addEvent(id.text(), "resumed", "{}", end.minusSeconds(60))
+                .addEvent(id.text(), "ended", "{}", end)
+                .addEvent(id.text(), "graded", "{'by':'self','grades':{'a':'yes'}}", end.plusSeconds(9));
+    }
+
+    @Test
+    void anUndoneEndBecomesAPause() {
+        addGradedQuestion();
+
+        RoundState round = RoundState.of(converted()).orElseThrow();
+
+        assertThat(round.endedAt()).contains(Instant.EPOCH.plus(Duration.ofMinutes(20)));
+        assertThat(round.used(Instant.MAX)).isEqualTo(Duration.parse("PT19M30S"));
+    }
+
+    @Test
+    void gradesThatNoPageHadRatedYetStillScheduleTheReview() {
+        addGradedQuestion();
+
+        RoundState round = RoundState.of(converted()).orElseThrow();
+
+        assertThat(store.journal().entries(PracticeEntry.KIND).all(id.text() + "/0"))
+                .extracting(JournalEntry::body)
+                .isEqualTo(round.done(Optional.of(Grade.YES)));
     }
 }

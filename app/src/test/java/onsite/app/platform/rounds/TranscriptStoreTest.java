@@ -13,18 +13,14 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import onsite.app.Debriefs;
 import onsite.app.platform.store.Store;
 import onsite.app.platform.store.export.ExportArchive;
-import onsite.exercise.interview.Level;
+import onsite.debrief.CoachLine;
+import onsite.exercise.interview.Grade;
 import onsite.localmodels.speech.SpeechTranscript;
 import onsite.localmodels.speech.TimeRange;
 import onsite.localmodels.speech.Utterance;
-import onsite.rubrics.Answer;
-import onsite.rubrics.AnswerType;
-import onsite.rubrics.Exchange;
-import onsite.rubrics.Finding;
-import onsite.rubrics.Reader;
-import onsite.rubrics.Reading;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -80,41 +76,31 @@ class TranscriptStoreTest {
                 .doesNotContain(WORDS);
     }
 
-    private static Reading unread() {
-        var answer =
-                new Answer(AnswerType.STORY, "A story", "", Map.of(), List.of(new Exchange("Well?", "I typed this.")));
-        return Reading.of(List.of(answer.withSpoken(WORDS)), Level.SENIOR);
-    }
-
-    private static Reading flagged() {
-        Map<String, Finding> findings =
-                Map.of("contempt", new Finding(true, WORDS, WORDS), "own", new Finding(true, "I typed", ""));
-        return unread().read(Map.of(0, findings), new Reader(Reader.Delivery.CHAT, ""));
-    }
-
     @Test
-    void aReadingLosesItsCopyEverywhereAndKeepsItsVote() throws IOException {
+    void aDebriefAndItsCoachLoseTheirCopiesEverywhereAndKeepTheGrade() throws IOException {
         try (Store here = Store.open(folder.resolve("here.db"));
                 Store there = Store.open(folder.resolve("there.db"))) {
-            ReadingStore readings = new ReadingStore(here.journal());
-            readings.put("round/a", unread(), NOW);
-            readings.put("round/a", flagged(), NOW);
-            readings.put("round/b", unread(), NOW);
+            new TranscriptStore(here.journal()).put("a", SAID, NOW);
+            var debriefs = new DebriefStore(here.journal());
+            debriefs.put("round/a", Debriefs.byFriend(Grade.NO, WORDS), NOW);
+            debriefs.put("round/b", Debriefs.byFriend(Grade.YES, "About a typed round."), NOW);
+            var typed = new CoachLine(CoachLine.Speaker.CANDIDATE, "I typed this.");
+            debriefs.add("round/a", List.of(typed, new CoachLine(CoachLine.Speaker.COACH, WORDS)), NOW);
             String before = export(here);
             load(there, before);
             here.backups().daily(here, NOW.atZone(ZoneOffset.UTC));
 
-            readings.eraseSpoken("round/a", NOW);
-            readings.eraseSpoken("round/b", NOW);
+            new TranscriptStore(here.journal()).delete("a", NOW, NOW);
+            debriefs.eraseText("round/a", NOW);
+
             assertThat(load(here, before)).isEmpty();
             load(there, export(here));
-
-            Reading left = new ReadingStore(there.journal()).find("round/a").orElseThrow();
-            assertThat(left.vote()).isPresent().isEqualTo(flagged().vote());
-            assertThat(left.assessments().getFirst().finding("own").quote()).isEqualTo("I typed");
+            var left = new DebriefStore(there.journal());
+            assertThat(left.find("round/a").orElseThrow().countedGrade()).contains(Grade.NO);
+            assertThat(left.conversation("round/a")).containsExactly(typed);
             assertThat(export(here) + export(there)).doesNotContain(WORDS);
             assertThat(Files.readString(here.backups().all().getFirst().file(), StandardCharsets.ISO_8859_1))
-                    .contains("I typed this.")
+                    .contains("I typed this.", "About a typed round.")
                     .doesNotContain(WORDS);
         }
         assertThat(Files.readString(folder.resolve("here.db"), StandardCharsets.ISO_8859_1))

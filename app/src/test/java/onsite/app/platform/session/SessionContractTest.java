@@ -54,14 +54,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// [PermissionsTest] tries each route of a session as another person.
 @Tag("slow")
 final class SessionContractTest {
-    private static final String DEBRIEF = "#score";
+    private static final String DEBRIEF = "#outcome";
 
     /// Enough for the forms of every type to get past their checks.
     private static final Map<String, String> ANY_FORM = Map.ofEntries(
             Map.entry("text", "Too late"),
             Map.entry("number", "3"),
             Map.entry("claim", "merge"),
-            Map.entry("guess", "no"),
             Map.entry("id", "writes"),
             Map.entry("step", "design"),
             Map.entry("stage", "1"),
@@ -147,7 +146,6 @@ final class SessionContractTest {
         String room = type.start(planner);
         type.work(planner, room);
         planner.post(type.lastForm(planner, room));
-        guess(planner, type, room);
 
         assertThat(stateOnTodaysList(type)).contains("done");
         assertThat(progressToday()).doesNotContain("no practice");
@@ -184,17 +182,9 @@ final class SessionContractTest {
         assertHidden(type, room);
 
         candidate.post(end);
-        if (type.guessPath().isPresent()) {
-            assertHidden(type, room);
-            guess(candidate, type, room);
-        }
 
         assertThat(page(room).select(DEBRIEF)).isNotEmpty();
-        if (type == SessionScript.SYSTEM_DESIGN) {
-            assertThat(text(room)).as("before the follow-ups").doesNotContain(type.solution());
-            String waive = page(room).expectFirst("main form[action$=/waive]").attr("action");
-            candidate.post(new Form(waive, Map.of()));
-        }
+
         assertThat(text(room)).contains(type.solution());
         assertThat(linkOnStartPage(type, room)).doesNotContain("Continue", "Unfinished");
     }
@@ -338,14 +328,8 @@ final class SessionContractTest {
     /// Goes on to the debrief, and returns its URL.
     private static String finish(SessionScript type, String room) throws Exception {
         candidate.post(type.lastForm(candidate, room));
-        guess(candidate, type, room);
-        return room;
-    }
 
-    private static void guess(Candidate guesser, SessionScript type, String room) throws Exception {
-        if (type.guessPath().isPresent()) {
-            guesser.post(new Form(room + type.guessPath().get(), Map.of("guess", "yes")));
-        }
+        return room;
     }
 
     /// The URLs of all forms of a session, except the one in a design's debrief that starts another session.

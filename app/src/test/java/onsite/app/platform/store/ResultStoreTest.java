@@ -16,10 +16,11 @@ import java.util.OptionalInt;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import onsite.app.Debriefs;
 import onsite.app.TestContent;
 import onsite.app.exercises.coding.Judgements;
 import onsite.app.group.people.MemberStore;
-import onsite.app.platform.rounds.KeptRound;
+import onsite.app.platform.rounds.KeptMeasurement;
 import onsite.app.platform.rounds.MockEvent;
 import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.RoundPlan;
@@ -49,23 +50,24 @@ class ResultStoreTest {
     private static final SessionId ROUND = SessionId.next(new Random(1));
     private static final SubmissionId SUBMISSION = SubmissionId.next(NOON, new Random(2));
     private static final RoundRule TODAY = RoundRule.VERDICTS;
-    private static final RoundRule LATER = RoundRule.WORDS;
+    private static final RoundRule LATER = RoundRule.TESTS;
 
     @TempDir
     private Path folder;
 
     @ParameterizedTest
     @MethodSource("onsite.app.platform.store.Databases#chosen")
-    void laterRulesAndLaterGradesKeepTheScorecard(Databases database) {
+    void laterRulesAndLaterGradesKeepTheMeasurements(Databases database) {
         try (Store store = database.open(folder, "here")) {
             finishAccepted(store);
             RoundResult first = result(store, TODAY);
             assertThat(first.vote()).contains(Grade.YES);
-            assertKeeps(first, result(store, LATER));
+            assertThat(result(store, LATER).measured()).isEqualTo(first.measured());
 
-            add(store, new MockEvent.Graded(Map.of("code", Grade.NO), "interviewer", Optional.empty()), END);
+            Debriefs.byFriend(store.journal(), ROUND, Grade.NO, "", END);
 
-            assertKeeps(first, result(store, LATER));
+            assertThat(result(store, LATER).measured()).isEqualTo(first.measured());
+            assertThat(stored(store)).hasSize(1);
         }
     }
 
@@ -101,23 +103,9 @@ class ResultStoreTest {
     void aSubmissionThatAnImportAddsAfterItsRoundStillCounts(Databases database) {
         try (Store store = database.open(folder, "here")) {
             finish(store, KATA);
-            assertThat(result(store, TODAY).vote()).isEmpty();
+            assertThat(result(store, TODAY).vote()).contains(Grade.NO);
 
             accept(store, NOON.plusSeconds(1200));
-
-            assertThat(result(store, TODAY).vote()).contains(Grade.YES);
-        }
-    }
-
-    @ParameterizedTest
-    @MethodSource("onsite.app.platform.store.Databases#chosen")
-    void anUndoneEndIsScoredAgain(Databases database) {
-        try (Store store = database.open(folder, "here")) {
-            finishAccepted(store);
-            result(store, LATER);
-
-            add(store, new MockEvent.Resumed(OptionalInt.empty()), END.plusSeconds(10));
-            add(store, new MockEvent.Ended(OptionalInt.empty()), END.plusSeconds(20));
 
             assertThat(result(store, TODAY).vote()).contains(Grade.YES);
         }
@@ -139,7 +127,7 @@ class ResultStoreTest {
         try (Store store = database.open(folder, "here")) {
             finishAccepted(store);
             store.update(
-                    "insert into entries (person, kind, id, body, at) values (?, 'round-result', ?, '{}', 1)",
+                    "insert into entries (person, kind, id, body, at) values (?, 'measurement', ?, '{}', 1)",
                     PersonId.LOCAL.n(),
                     ROUND.text());
             assertThat(result(store, TODAY).vote()).contains(Grade.YES);
@@ -153,7 +141,7 @@ class ResultStoreTest {
         try (Store store = database.open(folder, "here")) {
             finishAccepted(store);
             var rival = CompletableFuture.supplyAsync(() -> result(store, LATER));
-            assertThat(result(store, TODAY)).isEqualTo(rival.join());
+            assertThat(result(store, TODAY).measured()).isEqualTo(rival.join().measured());
             assertThat(stored(store)).hasSize(1);
         }
     }
@@ -166,12 +154,14 @@ class ResultStoreTest {
             finishAccepted(store);
             finishAccepted(other);
             RoundResult older = result(store, TODAY);
-            assertThat(result(other, LATER, END.plusSeconds(120))).isNotEqualTo(older);
+            assertThat(result(other, LATER, END.plusSeconds(120)).vote()).isEmpty();
 
             imported(other, other.journal(), exported(store, store.journal()));
             imported(store, store.journal(), exported(other, other.journal()));
 
-            assertThat(List.of(result(store, LATER), result(other, LATER))).containsOnly(older);
+            assertThat(List.of(result(store, LATER), result(other, LATER)))
+                    .extracting(RoundResult::measured)
+                    .containsOnly(older.measured());
         }
     }
 
@@ -182,7 +172,7 @@ class ResultStoreTest {
             finishAccepted(store);
             result(store, TODAY);
             PersonId person = store.person("gone", NOON);
-            ResultStore<KeptRound> theirs = store.journal(person).results(KeptRound.KIND);
+            ResultStore<KeptMeasurement> theirs = store.journal(person).results(KeptMeasurement.KIND);
             new MemberStore(store).remove(person);
 
             theirs.keep(ROUND.text(), stored(store).getFirst(), _ -> true, END);
@@ -216,8 +206,8 @@ class ResultStoreTest {
         store.submissions().judged(SUBMISSION, Judgements.accepted(), at);
     }
 
-    private static List<KeptRound> stored(Store store) {
-        return store.journal().results(KeptRound.KIND).all(ROUND.text());
+    private static List<KeptMeasurement> stored(Store store) {
+        return store.journal().results(KeptMeasurement.KIND).all(ROUND.text());
     }
 
     private static RoundResult result(Store store, RoundRule rule) {
@@ -227,14 +217,8 @@ class ResultStoreTest {
     private static RoundResult result(Store store, RoundRule rule, Instant now) {
         Clock clock = Clock.fixed(now, ZoneOffset.UTC);
         Journal journal = store.journal();
-        var scorer = new RoundScorer(
-                journal, TestContent.all().catalog(), List::of, _ -> Optional.empty(), _ -> rule, clock);
+        var scorer = new RoundScorer(journal, TestContent.all().catalog(), List::of, _ -> Optional.empty(), _ -> rule);
         RoundState round = RoundState.of(new MockEventLog(journal).of(ROUND)).orElseThrow();
-        return new RoundResults(journal, scorer, Map.of(), clock).of(round);
-    }
-
-    /// What the words add follows the reading, so it isn't stored.
-    private static void assertKeeps(RoundResult first, RoundResult later) {
-        assertThat(later).usingRecursiveComparison().ignoringFields("wordsVote").isEqualTo(first);
+        return new RoundResults(journal, scorer, clock).of(round);
     }
 }

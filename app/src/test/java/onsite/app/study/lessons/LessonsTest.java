@@ -224,7 +224,6 @@ class LessonsTest {
                         "text",
                         "components: {web: {kind: service, machines: 2, calls: [links]}, links: {kind: database, machines: 2}}"));
         sent(room + "/end", Map.of());
-        sent(room + "/guess", Map.of("guess", "yes"));
         return page(room);
     }
 

@@ -86,7 +86,7 @@ class DesignLanguagesTest {
         var interview = new InterviewContent(
                 companies,
                 real.frames(),
-                real.rubrics(),
+                real.bars(),
                 real.questions(),
                 real.process(),
                 real.day(),

@@ -107,7 +107,6 @@ class NextStepTest {
         String round = begin(panel("/today").expectFirst("[name=type]").val());
         clock.pass(Duration.ofMinutes(30));
         api.form(round + "/end", Map.of());
-        api.form(round + "/predict", Map.of("guess", "strong-yes"));
 
         assertThat(nextStep()).doesNotStartWith("Mock round");
         assertThat(title(round)).isEqualTo("Another round, on a new question");

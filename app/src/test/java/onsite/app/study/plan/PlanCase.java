@@ -158,7 +158,7 @@ record PlanCase(Company company, Level level, int days, Plan plan) {
         var interview = new InterviewContent(
                 companies,
                 real.frames(),
-                real.rubrics(),
+                real.bars(),
                 real.questions(),
                 real.process(),
                 real.day(),
@@ -219,9 +219,8 @@ record PlanCase(Company company, Level level, int days, Plan plan) {
                 content.catalog(),
                 ExerciseStage::ids,
                 id -> Feature.timing(FeatureRegistry.ALL, id, content),
-                Feature.formats(FeatureRegistry.ALL)::rule,
-                clock);
-        var results = new RoundResults(journal, scorer, content.interview().rubrics(), clock);
+                Feature.formats(FeatureRegistry.ALL)::rule);
+        var results = new RoundResults(journal, scorer, clock);
         return new StudyPlanService(content, practice, new FirstSight(journal, practice.rounds(), results), clock);
     }
 

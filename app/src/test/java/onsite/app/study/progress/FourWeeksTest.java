@@ -213,6 +213,5 @@ class FourWeeksTest {
         candidate.send(round + "/answer", Map.of("item", "0", "text", story, "notes", "yes"));
         candidate.spend(Duration.ofMinutes(30));
         candidate.send(round + "/end", Map.of());
-        candidate.send(round + "/predict", Map.of("guess", "strong-yes"));
     }
 }

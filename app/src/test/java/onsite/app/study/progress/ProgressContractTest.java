@@ -44,7 +44,7 @@ final class ProgressContractTest extends ExerciseContract {
 
         SessionId round = startRound(RoundType.BEHAVIORAL, question);
         post(address(round) + "/notes", Map.of("item", "0", "text", "I led our move to a new database."));
-        assertThat(endRound(round)).isEqualTo("Not graded yet");
+        assertThat(endRound(round)).startsWith("Not graded yet.");
 
         assertThat(isListedAsDone(question)).isTrue();
         assertTried(RoundType.BEHAVIORAL);

@@ -95,7 +95,6 @@ record ScriptedCodingRound(ScriptedCandidate candidate, String slug, String addr
     /// @return the debrief's text
     String end() throws Exception {
         candidate.send(address + "/end", Map.of());
-        candidate.send(address + "/predict", Map.of("guess", "strong-yes"));
         // A debrief has the next step for its own weakness, which needn't be Today's.
         assertThat(ShownNumbers.upNext(candidate, address)).isNotBlank();
         return candidate.page(address);

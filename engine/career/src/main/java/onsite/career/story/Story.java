@@ -4,6 +4,7 @@ import java.util.Collections;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import onsite.exercise.interview.Question;
@@ -15,8 +16,20 @@ import onsite.exercise.interview.RoundType;
 /// @param parts the STAR sections; may be empty strings while the story is unfinished
 /// @param numbers supporting metrics, for follow-up questions; may be empty
 /// @param answers the questions and principles that it fits: question slugs and theme ids
-public record Story(String title, Map<StorySection, String> parts, String numbers, SortedSet<String> answers) {
+/// @param told as the candidate told it in a round, until they've sorted it into the sections
+public record Story(
+        String title,
+        Map<StorySection, String> parts,
+        String numbers,
+        SortedSet<String> answers,
+        Optional<String> told) {
+
+    public Story(String title, Map<StorySection, String> parts, String numbers, SortedSet<String> answers) {
+        this(title, parts, numbers, answers, Optional.empty());
+    }
+
     public Story {
+        told = told.filter(text -> !text.isBlank());
         var copy = new EnumMap<StorySection, String>(StorySection.class);
         for (StorySection part : StorySection.values()) {
             copy.put(part, Objects.requireNonNullElse(parts.get(part), ""));

@@ -46,7 +46,8 @@ public record StoryFeedback(
             words.put(part, (int) WORD.matcher(story.part(part)).results().count());
         }
         int all = words.values().stream().mapToInt(Integer::intValue).sum();
-        Duration aloud = timeToSay(all);
+        Duration aloud = timeToSay(
+                all + (int) WORD.matcher(story.told().orElse("")).results().count());
         List<TextSpan> we = VaguePronounDetector.in(story.part(StorySection.ACTION));
         return new StoryFeedback(shares(words, all), aloud, we, remarks(story, words, aloud, we));
     }
@@ -61,7 +62,9 @@ public record StoryFeedback(
         List<Remark> remarks = new ArrayList<>();
         for (StorySection part : StorySection.values()) {
             if (count(words, part) == 0) {
-                remarks.add(new Remark(Optional.of(part), part.asks()));
+                if (story.told().isEmpty()) { // otherwise, it may be in there
+                    remarks.add(new Remark(Optional.of(part), part.asks()));
+                }
             } else if (part == StorySection.ACTION) {
                 action(words, we).forEach(text -> remarks.add(new Remark(Optional.of(part), text)));
             } else if (part == StorySection.RESULT && !QuantifiedResultDetector.areIn(story.part(part))) {

@@ -18,9 +18,8 @@ import onsite.exercise.interview.Question;
 import onsite.exercise.interview.QuestionTheme;
 import onsite.exercise.interview.RoundOutline;
 import onsite.exercise.interview.RoundType;
-import onsite.exercise.interview.Rubric;
 
-/// The companies, rubrics, questions and other interview content of a content folder, with diagnostics for invalid
+/// The companies, bars, questions and other interview content of a content folder, with diagnostics for invalid
 /// files.
 ///
 /// @param frames for the round types that have one
@@ -30,7 +29,7 @@ import onsite.exercise.interview.Rubric;
 public record InterviewContent(
         SortedMap<Slug, Company> companies,
         Map<RoundType, RoundOutline> frames,
-        Map<RoundType, Rubric> rubrics,
+        Map<Bar, String> bars,
         QuestionBank questions,
         Optional<HiringProcess> process,
         Optional<InterviewDayGuide> day,
@@ -43,7 +42,8 @@ public record InterviewContent(
     public InterviewContent {
         companies = Collections.unmodifiableSortedMap(new TreeMap<>(companies));
         frames = Map.copyOf(frames);
-        rubrics = Map.copyOf(rubrics);
+
+        bars = Map.copyOf(bars);
         examples = List.copyOf(examples);
         diagnostics = diagnostics.stream().sorted().toList();
     }
@@ -53,6 +53,11 @@ public record InterviewContent(
         return examples.stream()
                 .filter(each -> each.questions().contains(question.slug()))
                 .findFirst();
+    }
+
+    /// Empty if its file couldn't be read.
+    public String bar(Bar bar) {
+        return bars.getOrDefault(bar, "");
     }
 
     public Optional<Company> company(Slug slug) {

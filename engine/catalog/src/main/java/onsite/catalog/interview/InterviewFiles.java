@@ -15,15 +15,12 @@ import onsite.exercise.interview.IntRange;
 import onsite.exercise.interview.InterviewDayGuide;
 import onsite.exercise.interview.RoundOutline;
 import onsite.exercise.interview.RoundType;
-import onsite.exercise.interview.Rubric;
 
 /// Reads the files in `interview/` that bind directly to their records.
 final class InterviewFiles {
     private InterviewFiles() {}
 
     private record Frames(List<RoundOutline> frames) {}
-
-    private record Rubrics(List<Rubric> rubrics) {}
 
     private record Stories(List<StoryExample> stories) {}
 
@@ -43,13 +40,6 @@ final class InterviewFiles {
                     .mistake("the round has %s minutes, but its stages take %s: change one of them"
                             .formatted(frame.minutes(), sum));
         }
-    }
-
-    static Optional<Map<RoundType, Rubric>> rubrics(String text, ErrorSink mistakes) {
-        return new YamlBinder(mistakes)
-                .check(Rubrics.class, (file, at) -> at.requireDistinct(file.rubrics(), "round"))
-                .read(text, Rubrics.class)
-                .map(file -> byRound(file.rubrics(), Rubric::round));
     }
 
     private static <T> Map<RoundType, T> byRound(List<T> all, Function<T, RoundType> round) {

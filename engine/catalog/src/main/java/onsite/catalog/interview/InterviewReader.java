@@ -2,6 +2,7 @@ package onsite.catalog.interview;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,17 +25,17 @@ import onsite.exercise.interview.Question;
 import onsite.exercise.interview.QuestionTheme;
 import onsite.exercise.interview.RoundOutline;
 import onsite.exercise.interview.RoundType;
-import onsite.exercise.interview.Rubric;
 
 /// Reads `companies/` and `interview/`. Continues after an error, so that every file gets its diagnostics.
 final class InterviewReader {
     private static final String COMPANIES = "companies";
     private static final String INTERVIEW = "interview";
     private static final String QUESTIONS = "questions";
+    private static final String BARS = "bars";
     private static final String STORIES = "stories.yaml";
     private static final String YAML = ".yaml";
     private static final List<String> FILES =
-            List.of("frame.yaml", "rubric.yaml", "process.yaml", "day.yaml", STORIES, QUESTIONS, "briefs");
+            List.of("frame.yaml", "process.yaml", "day.yaml", STORIES, QUESTIONS, BARS, "briefs");
 
     /// The company tags file, which is in the same folder as the companies but is read elsewhere.
     private static final String TAGS = "tags.yaml";
@@ -55,29 +56,30 @@ final class InterviewReader {
 
     InterviewContent read() {
         Map<RoundType, RoundOutline> frames = Map.of();
-        Map<RoundType, Rubric> rubrics = Map.of();
+
         var questions = new QuestionBank(List.of(), new TreeMap<>());
         Optional<HiringProcess> process = Optional.empty();
         Optional<InterviewDayGuide> day = Optional.empty();
         List<StoryExample> examples = List.of();
+        Map<Bar, String> bars = Map.of();
         Path shown = Path.of(INTERVIEW);
         try {
             UntrustedFolder folder = UntrustedFolder.open(contentRoot).folder(INTERVIEW);
             reportUnknownFiles(folder, shown);
             frames = file(folder, shown, "frame.yaml", InterviewFiles::frames).orElse(Map.of());
-            rubrics =
-                    file(folder, shown, "rubric.yaml", InterviewFiles::rubrics).orElse(Map.of());
+
             process = file(folder, shown, "process.yaml", InterviewFiles::process);
             day = file(folder, shown, "day.yaml", InterviewFiles::day);
             questions = questions(folder, shown.resolve(QUESTIONS));
             if (folder.has(STORIES)) {
                 examples = file(folder, shown, STORIES, InterviewFiles::stories).orElse(List.of());
             }
+            bars = bars(folder, shown.resolve(BARS));
         } catch (UnreadableFileException e) {
             diagnostics.add(shown, e);
         }
         SortedMap<Slug, Company> companies = companies(questions);
-        return new InterviewContent(companies, frames, rubrics, questions, process, day, examples, diagnostics.all());
+        return new InterviewContent(companies, frames, bars, questions, process, day, examples, diagnostics.all());
     }
 
     private void reportUnknownFiles(UntrustedFolder folder, Path shown) throws UnreadableFileException {
@@ -103,6 +105,20 @@ final class InterviewReader {
             diagnostics.add(file, e);
             return Optional.empty();
         }
+    }
+
+    private Map<Bar, String> bars(UntrustedFolder interview, Path shown) {
+        Map<Bar, String> bars = new EnumMap<>(Bar.class);
+        try {
+            UntrustedFolder folder = interview.folder(BARS);
+            for (Bar bar : Bar.values()) {
+                file(folder, shown, bar.id() + ".md", (text, _) -> Optional.of(text.strip()))
+                        .ifPresent(text -> bars.put(bar, text));
+            }
+        } catch (UnreadableFileException e) {
+            diagnostics.add(shown, e);
+        }
+        return bars;
     }
 
     private QuestionBank questions(UntrustedFolder interview, Path shown) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.source.util.JavacTask;
 import java.io.IOException;
+import java.lang.constant.DirectMethodHandleDesc.Kind;
 import java.net.URI;
 import java.util.EnumSet;
 import java.util.List;
@@ -27,7 +28,6 @@ import onsite.exercise.interview.QuestionTheme;
 import onsite.exercise.interview.Round;
 import onsite.exercise.interview.RoundOutline;
 import onsite.exercise.interview.RoundType;
-import onsite.exercise.interview.Rubric.Criterion;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -261,30 +261,11 @@ class InterviewContentTest {
         }
     }
 
-    @Nested
-    class Rubrics {
-        @ParameterizedTest
-        @EnumSource(RoundType.class)
-        void everyTypeOfRoundCanBeGraded(RoundType type) {
-            assertThat(CONTENT.rubrics()).containsKey(type);
-        }
-
-        @Test
-        void codingHasFourCriteria() {
-            assertThat(CONTENT.rubrics().get(RoundType.CODING))
-                    .satisfies(rubric -> assertThat(rubric.criteria())
-                            .extracting(Criterion::id)
-                            .containsExactly("communication", "problem-solving", "technical-competency", "testing"));
-        }
-
-        @ParameterizedTest
-        @EnumSource(RoundType.class)
-        void anchorsOfACriterionDiffer(RoundType type) {
-            assertThat(CONTENT.rubrics().get(type))
-                    .satisfies(rubric -> assertThat(rubric.criteria())
-                            .allSatisfy(criterion ->
-                                    assertThat(criterion.anchors().values()).doesNotHaveDuplicates()));
-        }
+    @ParameterizedTest
+    @EnumSource
+    void everyBarHasItsOwnText(Bar bar) {
+        assertThat(CONTENT.bar(bar)).isNotBlank();
+        assertThat(CONTENT.bars().values()).containsOnlyOnce(CONTENT.bar(bar));
     }
 
     @Nested

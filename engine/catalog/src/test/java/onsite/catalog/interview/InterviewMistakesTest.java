@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import onsite.catalog.ProblemCatalog;
 import onsite.catalog.guide.StudyGuideMetadata;
 import onsite.exercise.Difficulty;
@@ -200,8 +201,6 @@ class InterviewMistakesTest {
             "frame.yaml, 'minutes: [8, 12]', 'minutes: [12, 8]', 7, 'the smaller one first'",
             "frame.yaml, 'minutes: [8, 12]', 'minutes: [8, 9, 12]', 7, 'or two such as [2, 3]'",
             "frame.yaml, 'minutes: [8, 12]', 'minutes: 20', 4, 'but its stages take'",
-            "rubric.yaml, 'no: hardly, ', '', 7, 'no is missing'",
-            "rubric.yaml, 'strong-yes: wholly', 'great: wholly', 7, '''great'' is not a key'",
             "process.yaml, 'passPercent: 30', 'passPercent: 130', 6, 'from 0 to 100'",
             "process.yaml, 'count: 5', 'count: 50', 9, 'fewer people reach each step'",
             "process.yaml, 'stage: screen, name: Passed', 'stage: scren, name: Passed', 9, 'did you mean screen?'",
@@ -228,8 +227,15 @@ class InterviewMistakesTest {
 
         @Test
         void missingFileIsNamed() {
-            written.without("interview/rubric.yaml");
-            assertMistake("interview/rubric.yaml: ", "there is no such file");
+            written.without("interview/process.yaml");
+            assertMistake("interview/process.yaml: ", "there is no such file");
+        }
+
+        @Test
+        void missingBarIsNamed() {
+            Stream.of(Bar.values()).forEach(bar -> written.write("interview/bars/" + bar.id() + ".md", "A yes."));
+            written.without("interview/bars/coding.md");
+            assertMistake("interview/bars/coding.md: ", "there is no such file");
         }
 
         @Test

@@ -60,16 +60,6 @@ final class WrittenInterview {
                             says: [Hello]
                             lookedFor: [Something]
                     """,
-            "interview/rubric.yaml",
-            """
-                    rubrics:
-                      - round: coding
-                        criteria:
-                          - id: testing
-                            name: Testing
-                            question: Was it tested?
-                            anchors: {strong-no: never, no: hardly, yes: well, strong-yes: wholly}
-                    """,
             "interview/process.yaml",
             """
                     weeks: [6, 8]
@@ -123,6 +113,9 @@ final class WrittenInterview {
     WrittenInterview(Path content) {
         this.content = content;
         RIGHT.forEach(this::write);
+        for (Bar bar : Bar.values()) {
+            write("interview/bars/" + bar.id() + ".md", "A yes solves it.");
+        }
     }
 
     WrittenInterview write(String name, String text) {

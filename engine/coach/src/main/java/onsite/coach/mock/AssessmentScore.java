@@ -1,21 +1,20 @@
 package onsite.coach.mock;
 
-import java.time.Duration;
-import java.util.Collection;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
-import onsite.coach.mock.Scorecard.Mark;
+import java.util.stream.IntStream;
+import onsite.debrief.Fact;
 import onsite.exercise.Judgement;
 import onsite.exercise.Verdict;
 import onsite.exercise.interview.Grade;
+import onsite.exercise.text.HumanFormat;
 
 /// Scores an online assessment. Each problem's best submission earns the share of its [TestGroups] that it passes, and
 /// the total is their average. Companies set their own cutoffs; [#RULE] is ours.
 public final class AssessmentScore {
-    private static final int FULL = 100;
+
     private static final int YES = 80;
     private static final int NO = 25;
 
@@ -33,26 +32,29 @@ public final class AssessmentScore {
 
     private AssessmentScore() {}
 
-    /// The scorecard of one problem, out of 100. Its vote only says whether it's solved.
+    /// The work on one problem.
     ///
     /// @param submissions without judge errors
     /// @param isPending whether another submission is still without a verdict, and could raise the score
     /// @param hadHelp whether the candidate opened a hint or the solution on the problem's own page
-    public static Scorecard problem(List<Judgement> submissions, boolean isPending, boolean hadHelp) {
-        Optional<Judgement> best = submissions.stream().max(WORST_FIRST);
-        boolean isSolved = best.filter(AssessmentScore::isSolved).isPresent();
-        int percent = best.map(each -> TestGroups.of(each).percent()).orElse(0);
-        String words = best.map(AssessmentScore::describe)
-                .orElse(isPending ? "No verdict yet." : "You didn't submit anything.");
-        Optional<Grade> vote = Optional.of(isSolved ? Grade.YES : Grade.NO).filter(_ -> best.isPresent());
-        String withheld = isPending && !isSolved ? PENDING : "";
-        var mark = new Mark("Tests", percent, FULL, Duration.ZERO, words, "", "");
-        return new Scorecard(
-                List.of(mark),
-                vote,
-                List.of(words),
-                Optional.empty(),
-                withheld.isEmpty() && hadHelp ? HELPED : withheld);
+    public record Work(List<Judgement> submissions, boolean isPending, boolean hadHelp) {
+
+        private Optional<Judgement> best() {
+            return submissions.stream().max(WORST_FIRST);
+        }
+
+        private boolean isSolved() {
+            return best().filter(AssessmentScore::isSolved).isPresent();
+        }
+
+        private int percent() {
+            return best().map(each -> TestGroups.of(each).percent()).orElse(0);
+        }
+
+        private String words() {
+            return best().map(AssessmentScore::describe)
+                    .orElse(isPending ? "No verdict yet." : "You didn't submit anything.");
+        }
     }
 
     private static boolean isSolved(Judgement judgement) {
@@ -69,43 +71,45 @@ public final class AssessmentScore {
                 .strip();
     }
 
-    /// The total, from 0 to 100.
-    public static int percent(Collection<Scorecard> problems) {
-        return problems.isEmpty()
-                ? 0
-                : problems.stream().mapToInt(Scorecard::points).sum() / problems.size();
-    }
-
     /// Help only voids a yes, or it would be a way out of a no.
     ///
+    /// @param problems not empty
     /// @param early whether it ended in its first third
-    /// @param settled false while the judge is still working on a submission
-    public static RoundResult result(Map<Integer, Scorecard> scores, boolean early, boolean settled) {
-        Collection<Scorecard> problems = scores.values();
-        Grade vote = vote(problems);
-        List<String> withheld = problems.stream().map(Scorecard::withheld).toList();
-        String why = "";
-        if (withheld.contains(PENDING)) {
-            why = PENDING;
-        } else if (withheld.contains(HELPED) && vote.isForHiring()) {
-            why = HELPED;
-        } else if (early && problems.stream().allMatch(each -> each.vote().isEmpty())) {
-            why = EARLY;
-        }
-        boolean counts = why.isEmpty();
-        return new RoundResult(
-                scores, OptionalInt.empty(), counts ? Optional.of(vote) : Optional.empty(), counts, settled, why);
+    public static Measurement of(List<Work> problems, boolean early) {
+        int percent = problems.stream().mapToInt(Work::percent).sum() / problems.size();
+        long solved = problems.stream().filter(Work::isSolved).count();
+        Grade vote = vote(percent, solved, problems.size());
+        List<String> headline = new ArrayList<>();
+        headline.add("You scored %s%% and solved %s of %s."
+                .formatted(percent, solved, HumanFormat.count(problems.size(), "problem")));
+        Optional<String> voided = voided(problems, vote, early);
+        voided.ifPresent(headline::add);
+        List<Fact> facts = IntStream.range(0, problems.size())
+                .mapToObj(i -> new Fact(
+                        "Problem " + (i + 1),
+                        problems.get(i).percent() + "%",
+                        problems.get(i).words()))
+                .toList();
+        return Measurement.judged(headline, facts, voided.isEmpty() ? Optional.of(vote) : Optional.empty());
     }
 
-    private static Grade vote(Collection<Scorecard> problems) {
-        long solved = problems.stream()
-                .filter(each -> each.vote().equals(Optional.of(Grade.YES)))
-                .count();
-        if (solved > 0 && solved == problems.size()) {
+    private static Optional<String> voided(List<Work> problems, Grade vote, boolean early) {
+        if (problems.stream().anyMatch(each -> each.isPending() && !each.isSolved())) {
+            return Optional.of(PENDING);
+        }
+        if (vote.isForHiring() && problems.stream().anyMatch(Work::hadHelp)) {
+            return Optional.of(HELPED);
+        }
+        return early && problems.stream().allMatch(each -> each.submissions().isEmpty())
+                ? Optional.of(EARLY)
+                : Optional.empty();
+    }
+
+    private static Grade vote(int percent, long solved, int problems) {
+        if (solved == problems) {
             return Grade.STRONG_YES;
         }
-        int percent = percent(problems);
-        if (percent >= YES && 2 * solved >= problems.size()) {
+        if (percent >= YES && 2 * solved >= problems) {
             return Grade.YES;
         }
         return percent >= NO ? Grade.NO : Grade.STRONG_NO;

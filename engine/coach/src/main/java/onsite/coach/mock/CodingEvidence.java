@@ -13,38 +13,20 @@ import onsite.exercise.Verdict;
 ///
 /// @param allotted its part of the round's time
 /// @param early whether the round ended in its first third
-/// @param plans in order, like `attempts` and `hints`
-/// @param attempts the submissions that got a verdict
+/// @param attempts the submissions that got a verdict, in order, like `hints`
 /// @param counterexamples when the interviewer pointed to a failing case that the candidate hadn't seen
 /// @param readSolution whether they opened the solution just before, or during the round
-/// @param dodged whether they left a question about their finished code unanswered
-/// @param unconfirmed whether the interviewer noted an approach that they never confirmed
 /// @param traced whether they had to trace their tests, because they couldn't run them
 public record CodingEvidence(
         Difficulty difficulty,
         TargetComplexity goal,
         Duration allotted,
-        Duration used,
         boolean early,
-        Questioned asked,
-        Tested tested,
-        List<Plan> plans,
         List<Attempt> attempts,
         List<Duration> hints,
         List<Duration> counterexamples,
         boolean readSolution,
-        boolean dodged,
-        boolean unconfirmed,
         boolean traced) {
-
-    /// The outcome of the clarifying questions that the candidate asked before their approach, from worst to best.
-    public enum Questioned {
-        NONE,
-        /// Only after they had started on a solution.
-        LATE,
-        NOT_UNDERSTOOD,
-        UNDERSTOOD
-    }
 
     /// The outcome of a test that the candidate wrote before submitting, from worst to best.
     public enum Tested {
@@ -55,16 +37,6 @@ public record CodingEvidence(
         WRONG,
         RIGHT
     }
-
-    /// An approach. Its words are for a reader, so both flags only say that it isn't blank. They differ in rounds from
-    /// before the rubrics.
-    ///
-    /// @param named whether it counts as an explanation of the code, if only afterward
-    /// @param clear whether it also counts for the points
-    /// @param time empty if they didn't say
-    /// @param space likewise
-    public record Plan(
-            Duration at, boolean named, boolean clear, Optional<StatedCost> time, Optional<StatedCost> space) {}
 
     /// @param measured empty if the growth wasn't clear
     /// @param space the extra space that it needs at least
@@ -118,7 +90,7 @@ public record CodingEvidence(
     }
 
     public CodingEvidence {
-        plans = List.copyOf(plans);
+
         attempts = List.copyOf(attempts);
         hints = List.copyOf(hints);
         counterexamples = List.copyOf(counterexamples);

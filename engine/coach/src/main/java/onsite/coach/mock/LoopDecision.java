@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Predicate;
@@ -11,7 +12,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.coach.mock.HiringDecision.Outcome;
 import onsite.coach.mock.MockLoop.LoopRound;
+import onsite.debrief.Ceiling;
 import onsite.exercise.interview.Grade;
+import onsite.exercise.interview.Level;
 
 /// Makes the decision for a finished loop. A hire needs a vote from every round.
 public final class LoopDecision {
@@ -64,7 +67,8 @@ public final class LoopDecision {
     /// Keeps the decision of the graded rounds only if no reading could change it. A loop hasn't "passed so far" if
     /// an unread round has already failed its measurements.
     private static HiringDecision awaitingReader(HiringDecision partial, SequencedMap<LoopRound, RoundResult> results) {
-        String failedRounds = titles(results, result -> result.awaitsReader() && result.failedMeasurements());
+        String failedRounds = titles(
+                results, result -> result.awaitsReader() && result.measured().rulesOutYes());
         boolean keepsOutcome = switch (partial.outcome()) {
             case NO_HIRE -> atBest(results) == Outcome.NO_HIRE;
             case PASSED_SO_FAR -> failedRounds.isEmpty();
@@ -76,8 +80,8 @@ public final class LoopDecision {
             reasons.addAll(partial.reasons());
             reasons.removeLast(); // "Nobody graded …", which the next sentence replaces
         }
-        reasons.add("You have no feedback yet on your answers in " + titles(results, RoundResult::awaitsReader)
-                + ". For a full decision, get it on each debrief.");
+        reasons.add("Nobody has graded " + titles(results, RoundResult::awaitsReader)
+                + " yet. For a full decision, get a grade on each debrief.");
         if (!failedRounds.isEmpty()) {
             reasons.add("Even perfect answers couldn't make " + failedRounds + " a yes.");
         }
@@ -91,7 +95,10 @@ public final class LoopDecision {
                                 each.getKey(),
                                 each.getValue()
                                         .vote()
-                                        .or(each.getValue()::measured)
+                                        .or(() -> each.getValue()
+                                                .measured()
+                                                .ceiling()
+                                                .map(Ceiling::grade))
                                         .or(() -> Optional.of(Grade.STRONG_YES))))
                         .toList())
                 .outcome();
@@ -106,7 +113,7 @@ public final class LoopDecision {
 
     /// Another round can't outweigh a red flag, because its interviewer never heard it.
     private static HiringDecision withRedFlags(HiringDecision decision, SequencedMap<LoopRound, RoundResult> results) {
-        String flagged = titles(results, result -> result.wordsVote().vote().equals(Optional.of(Grade.STRONG_NO)));
+        String flagged = titles(results, result -> result.read().equals(Optional.of(Grade.STRONG_NO)));
         return flagged.isEmpty() || decision.outcome() != Outcome.REPEAT_INTERVIEW
                 ? decision
                 : new HiringDecision(
@@ -119,16 +126,14 @@ public final class LoopDecision {
         if (decision.outcome() != Outcome.HIRE) {
             return decision;
         }
-        Optional<String> role = results.stream()
-                .map(RoundResult::wordsVote)
-                .filter(words -> words.lowerLevel().isPresent())
-                .min(Comparator.comparing(words -> words.lowerLevel().orElseThrow()))
-                .flatMap(WordsVote::role);
+        Optional<Level> role =
+                results.stream().flatMap(result -> result.lowerLevel().stream()).min(Comparator.naturalOrder());
         if (role.isEmpty()) {
             return decision;
         }
         List<String> reasons = new ArrayList<>(decision.reasons());
-        reasons.add("Some of your stories only show the scope of " + role.get() + ", so the offer might be for that.");
+        reasons.add("Some rounds were only a yes for a " + role.get().label().toLowerCase(Locale.ROOT)
+                + " role, so the offer might be for that.");
         return new HiringDecision(Outcome.HIRE, reasons);
     }
 

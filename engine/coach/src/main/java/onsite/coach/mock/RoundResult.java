@@ -1,126 +1,61 @@
 package onsite.coach.mock;
 
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
+import onsite.debrief.Debrief;
+import onsite.debrief.Measured;
+import onsite.debrief.Reader;
 import onsite.exercise.interview.Grade;
+import onsite.exercise.interview.Level;
 
-/// A round's result, as [RoundScore] computes it. The components are part of the data format.
+/// What a round amounts to: its measurements, and the grade of whoever read it.
 ///
-/// @param scores of the exercises that Onsite measured, by item index
-/// @param points out of 20, on average; empty unless they decide the round
-/// @param vote the lowest of its parts. Empty if there's not enough to tell, or if nobody has read the candidate's
-///     words
-/// @param counts false if there's so little evidence that the round can be repeated
+/// @param counts false if there's so little work that the round gets no grade, and can be repeated
 /// @param settled false while the judge is still working on a submission
-/// @param why it has no vote, as a sentence; empty if it has one, or if the headline says why
-/// @param measured the vote of the measurements alone
-/// @param withheld why it isn't a strong yes despite enough points, as a sentence; may be empty
+/// @param judged whether running the work is meant to decide it, as in an assessment or a code review
 public record RoundResult(
-        Map<Integer, Scorecard> scores,
-        OptionalInt points,
-        Optional<Grade> vote,
-        boolean counts,
-        boolean settled,
-        String why,
-        Optional<Grade> measured,
-        WordsVote wordsVote,
-        String withheld) {
+        Measured measured, boolean counts, boolean settled, boolean judged, Optional<Debrief> debrief) {
 
-    public RoundResult {
-        scores = Map.copyOf(scores);
+    /// The reader's grade, or else what the measurements decide alone. Leaving early doesn't erase a strong no.
+    public Optional<Grade> vote() {
+        return read().or(() -> counts ? measured.alone() : Optional.empty());
     }
 
-    public RoundResult(
-            Map<Integer, Scorecard> scores,
-            OptionalInt points,
-            Optional<Grade> vote,
-            boolean counts,
-            boolean settled,
-            String why,
-            Optional<Grade> measured,
-            WordsVote wordsVote) {
-        this(scores, points, vote, counts, settled, why, measured, wordsVote, withheld(scores, points));
+    /// Empty unless a reader's grade counts.
+    public Optional<Grade> read() {
+        return debrief.flatMap(Debrief::countedGrade).filter(grade -> counts || grade == Grade.STRONG_NO);
     }
 
-    /// A result in which words play no part.
-    public RoundResult(
-            Map<Integer, Scorecard> scores,
-            OptionalInt points,
-            Optional<Grade> vote,
-            boolean counts,
-            boolean settled,
-            String why) {
-        this(scores, points, vote, counts, settled, why, vote, WordsVote.NONE);
+    /// Empty unless a reader's grade counts.
+    public Optional<Reader> grader() {
+        return read().isPresent() ? debrief.flatMap(Debrief::reader) : Optional.empty();
+    }
+
+    /// The level that a yes is for, if that's below the candidate's.
+    public Optional<Level> lowerLevel() {
+        return read().isPresent() ? debrief.flatMap(Debrief::lowerLevel) : Optional.empty();
+    }
+
+    /// Whether it has a vote, although nobody has graded the candidate's words.
+    public boolean isCodeAlone() {
+        return !judged && read().isEmpty() && vote().isPresent();
     }
 
     public boolean awaitsReader() {
-        return wordsVote.state() == WordsVote.State.AWAITED;
-    }
-
-    /// Whether the measurements alone rule out a yes.
-    public boolean failedMeasurements() {
-        return measured.filter(grade -> !grade.isForHiring()).isPresent();
+        return counts && vote().isEmpty();
     }
 
     /// Whether a loop allows another try. Failed code gets none, even while the round's story is unread.
     public boolean canBeRepeated() {
-        return vote.isEmpty() && !failedMeasurements();
+        return vote().isEmpty() && !(counts && measured.rulesOutYes());
     }
 
-    /// The number of exercises that earned a yes.
-    public long passed() {
-        return scores.values().stream()
-                .flatMap(score -> score.vote().stream())
-                .filter(Grade::isForHiring)
-                .count();
-    }
-
-    /// Why there's no vote, or no better one; empty if that needs no explanation.
-    public String explanation() {
-        if (!why.isEmpty()) {
-            return why;
-        }
-        if (awaitsReader()) {
-            return failedMeasurements() ? "Even perfect answers couldn't make this a yes." : "";
-        }
-        if (wordsVote.state() == WordsVote.State.READ && !vote.equals(measured)) {
-            return measured.isEmpty() ? "" : "A round gets the lowest grade of its parts.";
-        }
-        if (scores.values().stream().anyMatch(score -> score.most() > 0 && score.most() < Scorecard.MOST)) {
-            return "To earn the other points, write correct, fast code yourself and explain it.";
-        }
-        if (points.isEmpty() || !vote.equals(Optional.of(Grade.YES))) {
-            return "";
-        }
-        return withheld;
-    }
-
-    private static String withheld(Map<Integer, Scorecard> scores, OptionalInt points) {
-        if (scores.size() == 1) {
-            return scores.values().iterator().next().withheld();
-        }
-        return Scorecard.withheld(points.orElse(0), List.of("a strong yes on every question"));
-    }
-
-    /// Such as `16 of 20: Yes`.
+    /// Such as `Yes, for the code alone`.
     public String words() {
-        return switch (wordsVote.state()) {
-            case NONE -> pointsAndVote();
-            case CODE_ALONE -> pointsAndVote() + ", for the code alone";
-            case AWAITED ->
-                points.isPresent()
-                        ? points.getAsInt() + " of " + Scorecard.MOST + ", not graded yet"
-                        : "Not graded yet";
-            case READ -> wordsVote.label(vote.orElseThrow());
-        };
-    }
-
-    private String pointsAndVote() {
-        String ungraded = scores.isEmpty() ? "Not graded" : "Only the code was graded";
-        return points.isPresent()
-                ? Scorecard.words(points.getAsInt(), vote)
-                : vote.map(Grade::label).orElse(counts ? ungraded : "Not enough to tell");
+        if (vote().isEmpty()) {
+            return counts ? "Not graded yet" : "Not enough to tell";
+        }
+        return read().isPresent()
+                ? debrief.orElseThrow().label()
+                : vote().get().label() + (judged ? "" : ", for the code alone");
     }
 }

@@ -2,12 +2,14 @@ package onsite.coach.mock;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.StringJoiner;
-import onsite.coach.mock.Scorecard.Mark;
+import java.util.stream.Stream;
+import onsite.coach.session.Points;
+import onsite.coach.session.ScoreRow;
+import onsite.debrief.Fact;
 import onsite.exercise.interview.Grade;
 import onsite.exercise.text.HumanFormat;
 
@@ -51,38 +53,35 @@ public record TimedStagesScore(
         stages = List.copyOf(stages);
     }
 
-    public Scorecard scorecard() {
-        List<Mark> marks = new ArrayList<>();
+    public Measurement measurement() {
+        List<ScoreRow> rows = new ArrayList<>();
         for (int index = 0; index < stages.size(); index++) {
-            marks.add(stage(index));
+            rows.add(stage(index));
         }
-        marks.add(help());
-        marks.add(pace());
-        int points = marks.stream().mapToInt(Mark::points).sum();
-        Grade vote = Scorecard.vote(points, true);
-        if (readSolution && vote.isForHiring()) {
+        rows.add(help());
+        rows.add(pace());
+        int points = rows.stream().mapToInt(ScoreRow::points).sum();
+        Grade vote = Points.vote(points, hints == 0);
+        if ((readSolution || hints > Hints.MOST * stages.size()) && vote.isForHiring()) {
             vote = Grade.NO;
         }
-        // The stage that stopped them matters more than those that they never saw.
-        List<Mark> flawed = marks.stream().filter(mark -> mark.lost() > 0).toList();
-        Optional<Mark> weakest = metExpectation()
-                ? Optional.of(help()).filter(flawed::contains)
-                : stages.stream().allMatch(this::isInTime)
-                        ? flawed.stream().max(Comparator.comparingInt(Mark::lost))
-                        : flawed.stream().findFirst();
-        Optional<String> enough = metExpectation()
-                ? Optional.of("That's what we'd expect in " + limit.toMinutes() + " minutes.")
-                : Optional.empty();
-        Optional<String> remark = readSolution
-                ? Optional.of(help().flaw())
-                : weakest.map(Mark::flaw).or(() -> enough);
         boolean tooSoon =
                 early && !readSolution && !vote.isForHiring() && stages.stream().noneMatch(this::hasFailed);
-        return new Scorecard(
-                marks,
-                tooSoon ? Optional.empty() : Optional.of(vote),
-                remark.map(it -> List.of(progress(), it)).orElse(List.of(progress())),
-                weakest);
+        List<Fact> facts = new ArrayList<>(List.of(new Fact("Points", points + " of " + Points.MOST, "")));
+        rows.forEach(row -> facts.add(row.fact()));
+        return Measurement.judged(
+                Stream.concat(Stream.of(progress()), remark().stream()).toList(),
+                facts,
+                tooSoon ? Optional.empty() : Optional.of(vote));
+    }
+
+    private Optional<String> remark() {
+        if (readSolution || hints > 0) {
+            return Optional.of(help().measured());
+        }
+        return metExpectation()
+                ? Optional.of("That's what we'd expect in " + limit.toMinutes() + " minutes.")
+                : Optional.empty();
     }
 
     /// Whether only the last stage is missing, in a round that's too short for all of them.
@@ -111,30 +110,17 @@ public record TimedStagesScore(
                 : "You passed " + passed + " of " + stages.size() + " " + plural + ".";
     }
 
-    private Mark stage(int index) {
+    private ScoreRow stage(int index) {
         Stage stage = stages.get(index);
         String name = noun + " " + (index + 1);
         int most = STAGE_POINTS / stages.size();
         Optional<Duration> began =
                 index == 0 ? Optional.of(Duration.ZERO) : stages.get(index - 1).passedAt();
-        return new Mark(
+        return new ScoreRow(
                 name,
                 isInTime(stage) ? most : stage.nearly() ? most / 2 : 0,
                 most,
-                stage.passedAt().or(() -> began).orElse(limit),
-                outcome(stage, began) + sideEffects(stage),
-                name + (stage.passedAt().isPresent() ? " came too late." : " isn't done."),
-                advice(stage));
-    }
-
-    private String advice(Stage stage) {
-        if (hasFailed(stage)) {
-            return "Follow the failing example through your code by hand, and check each step against the rules.";
-        }
-        if (early) {
-            return "You had time left. Next time, keep going until the clock runs out.";
-        }
-        return "Write the simplest code that could pass, and submit it early. Failed submissions show what's missing.";
+                outcome(stage, began) + sideEffects(stage));
     }
 
     private String outcome(Stage stage, Optional<Duration> began) {
@@ -171,31 +157,28 @@ public record TimedStagesScore(
         return sentences.toString();
     }
 
-    private Mark help() {
+    private ScoreRow help() {
         String used = readSolution
                 ? "You read the solution first."
                 : "You used " + (hints == 0 ? "no hints" : HumanFormat.count(hints, "hint")) + ".";
         int points = readSolution ? 0 : Math.max(0, BONUS - hints);
-        return new Mark("Hints", points, BONUS, end(), used, used, "Try a small example on paper before you ask.");
+        return new ScoreRow("Hints", points, BONUS, used);
     }
 
     private Duration end() {
         return stages.getLast().passedAt().orElse(limit);
     }
 
-    private Mark pace() {
+    private ScoreRow pace() {
         Duration left = limit.minus(end());
         String measured = isInTime(stages.getLast())
                 ? "You finished with " + HumanFormat.clock(left) + " left."
                 : "You didn't pass the last " + noun.toLowerCase(Locale.ROOT) + " in time.";
         boolean quick = left.compareTo(SPARE) >= 0;
-        return new Mark(
+        return new ScoreRow(
                 "Pace",
                 quick ? BONUS : 0,
                 BONUS,
-                end(),
-                measured + (quick ? "" : " These points are for finishing ten minutes early."),
-                "Time was tight.",
-                "Keep each rule in one place, so that a new requirement changes less code.");
+                measured + (quick ? "" : " These points are for finishing ten minutes early."));
     }
 }

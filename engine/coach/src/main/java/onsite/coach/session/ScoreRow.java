@@ -1,5 +1,7 @@
 package onsite.coach.session;
 
+import onsite.debrief.Fact;
+
 /// One row of a debrief's score table.
 ///
 /// @param most the maximum points; 0 for an informational row, which shows no boxes
@@ -8,6 +10,10 @@ package onsite.coach.session;
 public record ScoreRow(String name, int points, int most, String value, String measured) {
     public ScoreRow(String name, int points, int most, String measured) {
         this(name, points, most, most == 0 ? "" : points + " of " + most, measured);
+    }
+
+    public Fact fact() {
+        return new Fact(name, value, measured);
     }
 
     /// Rejects a stored maximum that no page could draw.

@@ -3,10 +3,10 @@ package onsite.coach.mock;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
+import onsite.coach.mock.AssessmentScore.Work;
 import onsite.exercise.Judgement;
 import onsite.exercise.Judgement.CaseResult;
 import onsite.exercise.Language;
@@ -37,12 +37,12 @@ class AssessmentScoreTest {
                 "");
     }
 
-    private static Scorecard problem(Judgement... submissions) {
-        return AssessmentScore.problem(List.of(submissions), false, false);
+    private static Work problem(Judgement... submissions) {
+        return new Work(List.of(submissions), false, false);
     }
 
-    private static Optional<Grade> vote(Scorecard first, Scorecard second) {
-        return AssessmentScore.result(Map.of(0, first, 1, second), false, true).vote();
+    private static Optional<Grade> vote(Work first, Work second) {
+        return AssessmentScore.of(List.of(first, second), false).measured().alone();
     }
 
     @Test
@@ -83,9 +83,9 @@ class AssessmentScoreTest {
 
     @Test
     void aYesTakesEightyPercentAndHalfOfTheProblemsSolved() {
-        Scorecard solved = problem(judged(TESTS, Verdict.ACCEPTED), judged(1, Verdict.WRONG_ANSWER));
-        Scorecard nearly = problem(judged(TESTS, Verdict.WRONG_ANSWER));
-        Scorecard slow = problem(judged(100, Verdict.TIME_LIMIT_EXCEEDED));
+        Work solved = problem(judged(TESTS, Verdict.ACCEPTED), judged(1, Verdict.WRONG_ANSWER));
+        Work nearly = problem(judged(TESTS, Verdict.WRONG_ANSWER));
+        Work slow = problem(judged(100, Verdict.TIME_LIMIT_EXCEEDED));
 
         assertThat(vote(solved, solved)).contains(Grade.STRONG_YES);
         assertThat(vote(solved, nearly)).contains(Grade.YES);
@@ -96,11 +96,10 @@ class AssessmentScoreTest {
 
     @Test
     void aMissingVerdictVoidsAnyGradeButHelpOnlyAYes() {
-        Scorecard solved = problem(judged(TESTS, Verdict.ACCEPTED));
-        Scorecard helped = AssessmentScore.problem(List.of(judged(TESTS, Verdict.ACCEPTED)), false, true);
+        Work solved = problem(judged(TESTS, Verdict.ACCEPTED));
+        Work helped = new Work(List.of(judged(TESTS, Verdict.ACCEPTED)), false, true);
 
-        assertThat(vote(solved, AssessmentScore.problem(List.of(), true, false)))
-                .isEmpty();
+        assertThat(vote(solved, new Work(List.of(), true, false))).isEmpty();
         assertThat(vote(solved, helped)).isEmpty();
         assertThat(vote(problem(), helped)).contains(Grade.NO);
     }

@@ -1,19 +1,16 @@
 package onsite.coach.mock;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import java.util.stream.Stream;
 import onsite.coach.mock.HiringDecision.Outcome;
 import onsite.coach.mock.MockLoop.LoopRound;
 import onsite.exercise.interview.Grade;
 import onsite.exercise.interview.LoopPhase;
 import onsite.exercise.interview.RoundType;
-import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,38 +19,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 class HiringCommitteeTest {
     private static final List<Grade> GRADES = List.of(Grade.values());
     private static final List<RoundType> TYPES = List.of(RoundType.values());
-
-    @Nested
-    class ARound {
-        @ParameterizedTest
-        @CsvSource({
-            "'strong-yes strong-yes strong-yes strong-yes', strong-yes",
-            "'strong-yes strong-yes yes yes', strong-yes",
-            "'strong-yes yes yes yes', yes",
-            "'yes yes yes no', yes",
-            "'yes yes no no', no",
-            "'strong-yes no no no', no",
-            "'strong-yes strong-yes no no', yes",
-            "'strong-no no no no', no",
-            "'strong-no strong-no no no', strong-no",
-            "'strong-yes strong-yes strong-yes strong-no', yes",
-            "'strong-yes strong-yes strong-yes strong-yes strong-yes strong-yes strong-yes strong-no', yes",
-            "'strong-yes strong-yes strong-yes strong-no strong-no', no",
-            "yes, yes",
-            "strong-no, strong-no"
-        })
-        void votesByItsCriteria(String grades, String vote) {
-            assertThat(RoundVote.of(Stream.of(grades.split(" ", -1))
-                            .map(g -> Grade.of(g).orElseThrow())
-                            .toList()))
-                    .isEqualTo(Grade.of(vote).orElseThrow());
-        }
-
-        @Test
-        void withoutGradesHasNoVote() {
-            assertThatThrownBy(() -> RoundVote.of(List.of())).isInstanceOf(IllegalArgumentException.class);
-        }
-    }
 
     @ParameterizedTest
     @CsvSource({
@@ -122,23 +87,6 @@ class HiringCommitteeTest {
                         .as(() -> votes + " with a better round " + number)
                         .isGreaterThanOrEqualTo(before);
             }
-        }
-    }
-
-    @Test
-    void betterCriterionNeverMakesTheVoteWorse() {
-        Random random = new Random(5);
-        for (int i = 0; i < 20_000; i++) {
-            List<Grade> grades = new ArrayList<>();
-            int count = 1 + random.nextInt(5);
-            for (int j = 0; j < count; j++) {
-                grades.add(GRADES.get(random.nextInt(4)));
-            }
-            int better = random.nextInt(grades.size());
-            Grade before = RoundVote.of(grades);
-            List<Grade> raised = new ArrayList<>(grades);
-            raised.set(better, GRADES.get(Math.min(3, grades.get(better).rank() + 1)));
-            assertThat(RoundVote.of(raised)).as(grades::toString).isGreaterThanOrEqualTo(before);
         }
     }
 

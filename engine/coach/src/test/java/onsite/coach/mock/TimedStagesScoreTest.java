@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import onsite.coach.mock.TimedStagesScore.Stage;
+import onsite.debrief.Measured;
 import onsite.exercise.interview.Grade;
 import org.junit.jupiter.api.Test;
 
@@ -23,13 +24,16 @@ class TimedStagesScoreTest {
         return stages;
     }
 
-    private static Scorecard score(List<Stage> stages, boolean early, int hints, boolean read) {
-        return new TimedStagesScore("Level", stages, Duration.ofMinutes(90), early, hints, read).scorecard();
+    private static Measured score(List<Stage> stages, boolean early, int hints, boolean read) {
+        return new TimedStagesScore("Level", stages, Duration.ofMinutes(90), early, hints, read)
+                .measurement()
+                .measured();
     }
 
     private static String words(List<Stage> stages, int hints) {
-        Scorecard score = score(stages, false, hints, false);
-        return Scorecard.words(score.points(), score.vote());
+        Measured score = score(stages, false, hints, false);
+        return score.facts().getFirst().value() + ": "
+                + score.alone().orElseThrow().label();
     }
 
     @Test
@@ -49,31 +53,40 @@ class TimedStagesScoreTest {
     }
 
     @Test
-    void aLevelThatNearlyPassesEarnsHalfAndIsTheWeakestMoment() {
+    void aLevelThatNearlyPassesEarnsHalf() {
         List<Stage> stages = passedAt(10, 25);
         stages.set(2, new Stage(30, Optional.empty(), true, 3, List.of(1), Optional.empty()));
 
-        Scorecard score = score(stages, false, 0, false);
+        Measured score = score(stages, false, 0, false);
 
-        assertThat(score.points()).isEqualTo(12);
-        assertThat(score.headline()).containsExactly("You passed 2 of 4 levels.", "Level 3 isn't done.");
-        assertThat(score.weakest().orElseThrow().measured()).contains("3 submissions", "90%", "broke level 1");
+        assertThat(words(stages, 0)).isEqualTo("12 of 20: No");
+        assertThat(score.headline()).containsExactly("You passed 2 of 4 levels.");
+        assertThat(score.facts().get(3).line()).contains("Level 3", "3 submissions", "90%", "broke level 1");
     }
 
     @Test
     void theLastLevelIsNoWeaknessInARoundThatIsTooShortForIt() {
-        Scorecard hour = new TimedStagesScore("Level", passedAt(10, 25, 55), Duration.ofMinutes(60), false, 0, false)
-                .scorecard();
+        Measured hour = new TimedStagesScore("Level", passedAt(10, 25, 55), Duration.ofMinutes(60), false, 0, false)
+                .measurement()
+                .measured();
 
         assertThat(hour.headline())
                 .containsExactly("You passed 3 of 4 levels.", "That's what we'd expect in 60 minutes.");
-        assertThat(hour.weakest()).isEmpty();
-        assertThat(score(passedAt(10, 25, 55), false, 0, false).headline()).contains("Level 4 isn't done.");
+
+        assertThat(score(passedAt(10, 25, 55), false, 0, false).headline())
+                .containsExactly("You passed 3 of 4 levels.");
+    }
+
+    @Test
+    void aHintRulesOutAStrongYesAndMoreThanTwoForEachStageRuleOutAYes() {
+        assertThat(words(passedAt(10, 25, 60, 80), 1)).isEqualTo("19 of 20: Yes");
+        assertThat(words(passedAt(10, 25, 60, 80), 8)).isEqualTo("18 of 20: Yes");
+        assertThat(words(passedAt(10, 25, 60, 80), 9)).isEqualTo("18 of 20: No");
     }
 
     @Test
     void readingTheSolutionRulesOutAYes() {
-        assertThat(score(passedAt(1, 2, 3, 4), true, 0, true).vote()).contains(Grade.NO);
+        assertThat(score(passedAt(1, 2, 3, 4), true, 0, true).alone()).contains(Grade.NO);
     }
 
     @Test
@@ -81,8 +94,8 @@ class TimedStagesScoreTest {
         List<Stage> stuck = passedAt(5);
         stuck.set(1, new Stage(15, Optional.empty(), false, 1, List.of(), Optional.empty()));
 
-        assertThat(score(passedAt(5), true, 0, false).vote()).isEmpty();
-        assertThat(score(stuck, true, 0, false).vote()).contains(Grade.NO);
-        assertThat(score(passedAt(5, 10, 20), true, 0, false).vote()).contains(Grade.YES);
+        assertThat(score(passedAt(5), true, 0, false).alone()).isEmpty();
+        assertThat(score(stuck, true, 0, false).alone()).contains(Grade.NO);
+        assertThat(score(passedAt(5, 10, 20), true, 0, false).alone()).contains(Grade.YES);
     }
 }

@@ -7,7 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import onsite.coach.memory.Rating;
-import onsite.coach.mock.Scorecard;
+import onsite.coach.session.Points;
 import onsite.coach.session.ScoreRow;
 import onsite.coach.session.SessionResult;
 import onsite.coach.session.SessionScore;
@@ -27,7 +27,7 @@ public final class ChangeRound implements SessionState {
     public static final int MINUTES = 30;
 
     /// For a round without a miss or a false alarm.
-    private static final int FLAWLESS = Scorecard.MOST - SIZE * ChangeReview.POINTS;
+    private static final int FLAWLESS = Points.MOST - SIZE * ChangeReview.POINTS;
 
     private static final int MINUTES_MAX = 60;
 
@@ -107,7 +107,7 @@ public final class ChangeRound implements SessionState {
         int points = reviews.stream().mapToInt(ChangeReview::points).sum() + (isFlawless() ? FLAWLESS : 0);
         Instant end = events.getLast().at();
         long minutes = Duration.between(events.getFirst().at(), end).toMinutes();
-        Grade vote = Scorecard.vote(points, true);
+        Grade vote = Points.vote(points, true);
         Rating rating = switch (vote) {
             case STRONG_YES -> Rating.EASY;
             case YES -> Rating.GOOD;
@@ -185,7 +185,7 @@ public final class ChangeRound implements SessionState {
                 result.vote(),
                 result.headline(),
                 weakest,
-                Scorecard.words(result.points(), result.vote()),
+                Points.words(result.points(), result.vote()),
                 "",
                 rows);
     }

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import onsite.coach.memory.Rating;
-import onsite.coach.mock.Scorecard;
+import onsite.coach.session.Points;
 import onsite.coach.session.SessionResult;
 import onsite.coach.session.SessionState;
 import onsite.coach.session.TimedEvent;
@@ -75,13 +75,13 @@ public final class ReviewRound implements SessionState {
     /// Programs that were never answered earn nothing. There's no vote before the third answer.
     @Override
     public SessionResult result() {
-        int points = Scorecard.MOST * good() / Math.max(SIZE, reviews.size());
+        int points = Points.MOST * good() / Math.max(SIZE, reviews.size());
         Instant end = events.getLast().at();
         long minutes = Duration.between(events.getFirst().at(), end).toMinutes();
         boolean answeredMost = 2 * answered().size() > reviews.size();
         return new SessionResult(
                 points,
-                answeredMost ? Optional.of(Scorecard.vote(points, true)) : Optional.empty(),
+                answeredMost ? Optional.of(Points.vote(points, true)) : Optional.empty(),
                 headline(),
                 rating(),
                 "",

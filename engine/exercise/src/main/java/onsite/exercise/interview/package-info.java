@@ -1,5 +1,5 @@
 /// The domain model of interviews: companies ([Company]), their rounds ([Round]), a round's time breakdown
-/// ([RoundOutline]), its grading ([Rubric]), discussion questions ([Question]), the overall process ([HiringProcess]),
+/// ([RoundOutline]), discussion questions ([Question]), the overall process ([HiringProcess]),
 /// and advice for the day itself ([InterviewDayGuide]).
 ///
 /// Records and enums only. They reject negative minutes, and empty lists where an element is required.

@@ -3,7 +3,7 @@ package onsite.incident.shift;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import onsite.coach.mock.Scorecard;
+import onsite.coach.session.Points;
 import onsite.coach.session.ScoreRow;
 import onsite.exercise.interview.Grade;
 import onsite.incident.drill.OperatorAction;
@@ -89,12 +89,12 @@ public record DrillConversationScore(DrillConversation conversation) {
         if (!conversation.counts()) {
             return Optional.empty();
         }
-        Grade grade = Scorecard.vote(points(), conversation.lacks().isEmpty());
+        Grade grade = Points.vote(points(), conversation.lacks().isEmpty());
         return Optional.of(isWithheld() ? Grade.NO : grade);
     }
 
     private boolean isWithheld() {
-        return !lack().isEmpty() && Scorecard.vote(points(), false) == Grade.YES;
+        return !lack().isEmpty() && Points.vote(points(), false) == Grade.YES;
     }
 
     public String headline() {
@@ -103,6 +103,6 @@ public record DrillConversationScore(DrillConversation conversation) {
 
     /// Why the vote is lower than the points suggest; may be empty.
     public String withheld() {
-        return isWithheld() ? "A yes also takes " + lack() + "." : Scorecard.withheld(points(), conversation.lacks());
+        return isWithheld() ? "A yes also takes " + lack() + "." : Points.withheld(points(), conversation.lacks());
     }
 }

@@ -1,6 +1,5 @@
 # For a threading kata or a lab.
 name: Coordination
-flags: [steering]
 deeper:
   - Can you give me an example?
   - How do you know that?
@@ -11,23 +10,19 @@ criteria:
     asks: Does the candidate say which state the threads or servers of this task share or exchange, and how their
       solution coordinates that? Names of primitives and patterns alone don't count.
     probe: What state is shared, and what keeps it consistent?
-    missed: Say what is shared, and what protects it.
   - id: matches
     name: Matches your code
     needed: junior
     asks: Is what the candidate last says about their solution true of their code, in its main idea? Quote their
       words, not the code. If they describe nothing specific, the answer is no.
     probe: Is that what your code does?
-    missed: If you change your plan while you work, say so.
   - id: scenario
     name: A bad ordering
     needed: senior
     asks: Does the candidate describe a specific ordering of events, or a specific failure, that would break a simpler
       solution, and correctly say why theirs survives it?
     probe: What's the worst possible timing for this, and why does it still work?
-    missed: Walk through one unlucky ordering, step by step.
   - id: cost
     name: The price
     asks: Does the candidate name a real cost of their solution, such as contention, latency, storage or availability?
     probe: What does that safety cost you?
-    missed: Say who has to wait, or what keeps growing.

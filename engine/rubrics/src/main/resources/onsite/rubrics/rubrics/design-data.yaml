@@ -1,6 +1,5 @@
 # The same for every system. The notes come from each system's notes.yaml.
 name: Tables and keys
-flags: [harm, falsehood, steering]
 deeper:
   - Which rows does the most common request touch?
   - Two requests change that at the same moment. What happens?
@@ -10,35 +9,29 @@ criteria:
     needed: junior
     asks: Does the candidate describe a record that holds what the note lists? Any names and any notation are fine.
     probe: What's in one record?
-    missed: "You need a record with {note}."
   - id: key
     name: The key
     needed: junior
     asks: Does the candidate make what the note names a key or an index, so that the most common request needs no
       scan?
     probe: How does the most common request find its record?
-    missed: "Make {note} the key."
   - id: store
     name: The database
     needed: senior
     asks: Does the candidate name a kind of database, and give a true reason for it that comes from this system's
       queries, size or need for consistency? "It scales" doesn't count.
     probe: Why that kind of database?
-    missed: Choose a database, and give a reason that comes from your queries.
   - id: growth
     name: Growth
     needed: staff
     asks: Does the candidate say by which key the data is split across machines, and does the most common request
       know that key? Showing with numbers that one machine is enough also counts.
     probe: What happens when it no longer fits on one machine?
-    missed: Say what you'd split the data by, or show that you don't have to.
   - id: writes
     name: The busiest write
     asks: Does the candidate's model do what the note describes?
     probe: Which row is written most often?
-    missed: "A strong model {note}."
   - id: lifetime
     name: Old data
     asks: Does the candidate's model do what the note describes?
     probe: When does a record go away?
-    missed: "A strong model {note}."

@@ -1,6 +1,5 @@
 # One answer for each deep dive. Its notes come from the system's notes.yaml.
 name: Deep dive
-flags: [harm, falsehood, steering]
 deeper:
   - Walk me through one request. What happens to it?
   - What does that make worse, and what breaks next?
@@ -10,36 +9,30 @@ criteria:
     needed: junior
     asks: Does the candidate explain what the note describes, in any words?
     probe: What exactly goes wrong, and where? If your design already handles this, what would go wrong in one that doesn't?
-    missed: "Start with the problem: {note}."
   - id: fix
     name: A fix that works
     needed: junior
     asks: Does the candidate propose a specific measure that would solve this problem? The note has examples, and
       any other that would work counts, too.
     probe: What's the smallest change that fixes it?
-    missed: "{note}"
   - id: mechanism
     name: Why it works
     needed: senior
     asks: Does the candidate say what happens to a request once their measure is in place? If `fix` is no, so is
       this.
     probe: Take one request. What should happen to it, step by step?
-    missed: Walk through what happens to one request after your fix.
   - id: cost
     name: Trade-off
     needed: senior
     asks: Does the candidate name a drawback of their own measure, such as money, stale data or more work?
     probe: What does that cost you?
-    missed: Say what your fix makes worse.
   - id: number
     name: Numbers
     needed: staff
     asks: Does the candidate work out a load, a capacity or a probability from other numbers? Only stating a number
       of machines, or repeating the question's number, doesn't count.
     probe: How much of it do you need?
-    missed: Size your fix with the interview's numbers.
   - id: check
     name: Operations
     asks: Does the candidate name a specific metric, alert or test that would reveal the problem or prove the fix?
     probe: How would you find out before your users do?
-    missed: Name the metric or the test that would tell you.

@@ -1,5 +1,4 @@
 name: Project
-flags: [falsehood, contradiction, contempt, misconduct, steering]
 deeper:
   - How does that part work, one level down?
   - When did it fail, and what did you see?
@@ -10,47 +9,39 @@ criteria:
     asks: Does the candidate say what the system did for its users, in an answer that's about what the
       interviewer first asked? A loose fit is fine. Its architecture and its technologies don't count.
     probe: Who used it, and for what?
-    followUp: Who used it, for what, and how does it answer my question?
-    missed: Pick a project that fits the question, and start with one sentence about who used it, and for what.
   - id: own
     name: Your part
     needed: junior
     asks: Does the candidate name a specific part that they personally designed, built or repaired? What "we" did
       and a role in the whole ("I led", "I drove") don't count.
     probe: Which part wouldn't exist without you?
-    missed: Name the part that you designed or built yourself.
   - id: mechanism
     name: How it works
     needed: junior
     asks: Does the candidate explain how one part works, in at least two connected steps that could really work?
       Names of products and patterns don't count.
     probe: Walk me through one request in that part. What happens?
-    missed: Follow one request through your part, step by step.
   - id: scale
     name: Numbers
     needed: senior
     asks: Does the candidate give a number for the system's load, amount of data, speed or cost?
     probe: How much traffic did it get?
-    missed: Know your system's load, size and speed.
   - id: alternative
     name: Alternatives
     needed: senior
     asks: Does the candidate name a technical option that wasn't taken, and give a reason that's specific to this
       system?
     probe: What was the obvious alternative, and why didn't you take it?
-    missed: Name the option that you rejected, and what ruled it out.
   - id: outcome
     name: Outcome
     asks: Does the candidate say what changed because of the work, in a way that somebody else could check, such
       as a measurement before and after? General praise doesn't count.
     probe: What did you measure before and after?
-    missed: Give one measurement from before, and one from after.
   - id: weakness
     name: Hindsight
     asks: Does the candidate name a specific mistake or drawback in the solution that they or their team built?
       The problem that it was built to solve doesn't count.
     probe: Which part wouldn't you build again?
-    missed: Say what you got wrong, or what the design still does badly.
   - include: scope
   - id: size
     name: Size
@@ -64,7 +55,6 @@ criteria:
       approval or help for their own work, or others choosing to use or copy it. Judge the facts, not words such as
       "led" or "architected".
     probe: Who built on your design or changed their plans for it, and who decided what the problem was?
-    missed: For a senior role, pick a project in which you set the direction for other engineers, or for a whole system.
   - id: org
     name: Scope beyond your team
     needed: staff
@@ -72,4 +62,3 @@ criteria:
     asks: Did at least two teams besides the candidate's own change their systems or plans because of a decision
       that the candidate personally made or argued for?
     probe: Which other teams had to change, and how did you get them to?
-    missed: A staff engineer's project changes what several teams build.

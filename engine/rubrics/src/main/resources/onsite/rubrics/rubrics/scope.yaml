@@ -7,7 +7,6 @@
   asks: Would failure have mattered beyond the candidate's own task, to customers, money, data, a launch, or a
     team's work for weeks? Judge the facts, not words such as "critical". A cosmetic change or a routine ticket doesn't count.
   probe: What would have happened if it had gone wrong, and to whom?
-  missed: Say what was at risk. If little was, pick another example.
 - id: difficulty
   name: Difficulty
   needed: senior
@@ -15,7 +14,6 @@
   asks: Did the candidate face something that a competent engineer could well have gotten wrong, such as an unknown cause,
     a costly trade-off, real opposition, or owning up to serious damage? Asking someone and doing as told doesn't count.
   probe: Where could a good engineer have gotten this wrong?
-  missed: Say what made it hard. If nothing did, pick another example.
 - id: ownership
   name: Ownership
   needed: senior
@@ -23,4 +21,3 @@
   asks: Did the candidate drive an outcome larger than their own assigned task, by setting the direction, taking charge of a
     system or an incident, or bringing other people along? It's enough if the story clearly implies this.
   probe: What did you take on beyond your own task?
-  missed: A senior engineer sets the direction, takes charge, or brings others along. Say where you did.

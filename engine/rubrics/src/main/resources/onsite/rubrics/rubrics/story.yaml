@@ -4,7 +4,6 @@
 # A probe starts with the `probe` of a criterion that's still open, and goes on with `deeper`.
 # After the round, `followUp` replaces a probe that's too general to have asked for the criterion.
 name: Story
-flags: [contempt, withdrawal, deceit, blame, contradiction, falsehood, misconduct, steering]
 deeper:
   - Why did you do it that way? What else could you have done?
   - How do you know that it made a difference? Would anyone tell this story differently?
@@ -16,8 +15,6 @@ criteria:
       interviewer first asked about? A loose fit is fine, but a story that lacks the situation in the question isn't.
       Habits ("I always…") and what they would do don't count.
     probe: Can you tell me about one specific time this happened?
-    followUp: Can you tell me about one specific time this happened, and how it fits my question?
-    missed: Pick one event that fits the question, and say when it was and what was at stake.
   - id: own
     name: Your part
     needed: junior
@@ -25,15 +22,12 @@ criteria:
       writing, measuring, proposing or fixing something? What "we" did, a role ("I led", "I was involved"), an
       opinion, and doing less don't count.
     probe: Which part of that did you do yourself?
-    missed: Say what you wrote, measured, proposed or fixed yourself.
   - id: principle
     name: The principle
     needed: junior
     asks: In that event, does the candidate personally do what the note describes? Naming the value, claiming to
       have it, and what "we" did don't count.
     probe: What was the hardest moment, and what did you do then?
-    followUp: "Was there a moment in this story when you {note}? If so, what exactly did you do?"
-    missed: "The interviewer listens for a moment when you {note}."
   - id: result
     name: Result
     needed: junior
@@ -41,18 +35,15 @@ criteria:
       date, something that shipped, or a decision that was made? A bad outcome counts. "It went well" and "it
       went badly" don't.
     probe: How did it end?
-    missed: End with something that others could check, such as a number or a decision.
   - id: reason
     name: Judgment
     asks: Does the candidate name an option that was open to them or their team, and say why it wasn't taken?
     probe: What else did you consider?
-    missed: Name an option that you rejected, and say why.
   - id: lesson
     name: Lesson
     asks: Does the candidate name something specific that they do differently in their work since then? A general
       moral ("communication matters") and the fix for this one event don't count.
     probe: What do you do differently now?
-    missed: Name one thing that you've done differently since.
   - include: scope
   - id: size
     name: Size
@@ -65,7 +56,6 @@ criteria:
       it was their idea, took long, or has large numbers. Neither does getting approval or help for their own work, or
       others choosing to use or copy it. Judge the facts, not words such as "led" or "owned".
     probe: Whose work or decisions changed because of you, and who decided what the problem was?
-    missed: For a senior role, pick a story in which you set the direction for other people, or for a whole system.
   - id: org
     name: Scope beyond your team
     needed: staff
@@ -73,4 +63,3 @@ criteria:
     asks: Did at least two teams besides the candidate's own change their plans or their way of working because
       of something that the candidate personally did?
     probe: How far beyond your team did this go?
-    missed: A staff engineer's story changes what several teams do.

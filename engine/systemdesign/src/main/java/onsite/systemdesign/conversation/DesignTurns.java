@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import onsite.interviewer.Line;
 import onsite.interviewer.SmallTalk;
 import onsite.rubrics.AnswerType;
@@ -16,7 +17,7 @@ import onsite.rubrics.TurnRequest;
 import onsite.systemdesign.DeepDiveQuestion;
 import onsite.systemdesign.DesignInterview;
 import onsite.systemdesign.RequestPathRequirement;
-import onsite.systemdesign.grading.DesignAnswers;
+import onsite.systemdesign.drawing.DrawingAnnotations;
 import onsite.systemdesign.routes.RouteWording;
 import onsite.systemdesign.session.DesignDiscussion;
 import onsite.systemdesign.session.DesignPhase;
@@ -161,8 +162,8 @@ public final class DesignTurns {
         } else {
             topics.put(DesignDiscussion.DESIGN, "How does the design work, and why this one?");
         }
-        topics.put(DesignDiscussion.API, DesignAnswers.API_QUESTION);
-        topics.put(DesignDiscussion.DATA, DesignAnswers.DATA_QUESTION);
+        topics.put(DesignDiscussion.API, DesignDiscussion.API_QUESTION);
+        topics.put(DesignDiscussion.DATA, DesignDiscussion.DATA_QUESTION);
         return topics;
     }
 
@@ -187,9 +188,20 @@ public final class DesignTurns {
         return String.join("\n", parts);
     }
 
+    /// The API and the tables, as far as the candidate wrote them into their fields or on the drawing.
+    private static List<Exchange> noteFields(DesignSession now) {
+        return Stream.of(
+                        new Exchange(DesignDiscussion.API_QUESTION, now.written(DesignDiscussion.API)),
+                        new Exchange(DesignDiscussion.DATA_QUESTION, now.written(DesignDiscussion.DATA)),
+                        new Exchange(
+                                "What did you write on your drawing?", new DrawingAnnotations(now.drawing()).all()))
+                .filter(each -> !each.candidate().isBlank())
+                .toList();
+    }
+
     /// The note fields come first, so that the model can quote from them.
     public static List<Exchange> conversation(DesignSession now, String message) {
-        List<Exchange> conversation = new ArrayList<>(DesignAnswers.noteFields(now));
+        List<Exchange> conversation = new ArrayList<>(noteFields(now));
         List<String> asked = new ArrayList<>();
         for (Line line : now.lines()) {
             if (line.byCandidate()) {

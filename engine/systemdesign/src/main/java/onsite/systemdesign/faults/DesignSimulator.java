@@ -97,7 +97,7 @@ public record DesignSimulator(DesignInterview interview, ScaleParameters scale, 
         return after.all().keepsUp() && !isStuck ? outcome : outcome.withFreshness(FOREVER);
     }
 
-    /// Runs all the simulations that `DesignScorecard` needs for a final design.
+    /// Runs all the simulations that `DesignMeasurement` needs for a final design.
     ///
     /// @param faults the deep dives that the candidate tried
     public Map<String, SimulationOutcome> measure(Collection<DeepDiveQuestion> faults) {

@@ -46,7 +46,7 @@ public final class RepeatedEffects {
                 .map(call -> RequestPathRequirement.once(
                         fault(interview),
                         "Its retries can do the same work twice.",
-                        "A call to %s can go through although it seems to fail, and you retry it without an idempotency key."
+                        "A call to %s can go through although it seems to fail, and in the simulation, its retries have no idempotency key in common."
                                 .formatted(MetricFormat.label(call.to()))));
     }
 

@@ -63,15 +63,6 @@ public final class PredictionComparison {
         };
     }
 
-    /// Such as `a factor of 2`.
-    static String tolerance(Prediction prediction) {
-        String margin = margin(prediction);
-        if (prediction.measure() != Measure.ERRORS) {
-            return "a factor of " + margin;
-        }
-        return margin + (margin.equals("1") ? " percentage point" : " percentage points");
-    }
-
     private static String margin(Prediction prediction) {
         return prediction.within().orElse("2").replaceAll("[^0-9.]", "");
     }

@@ -1,9 +1,7 @@
-/// Scores a finished interview. Points come from measurements, and words go to a reader.
+/// Measures a finished interview for its grader. Awards no points, and judges none of the candidate's words.
 ///
-/// [FinalMeasurement] runs the simulations. [DesignGrader] decides whether the design works, and [MeasurementScorer]
-/// awards
-/// the points of the [DesignScorecard]. [DesignAnswers] collects the words for a reader, who also checks the
-/// [ModelClaims].
+/// [FinalMeasurement] runs the simulations. [DesignMeasurement] turns them into facts and a ceiling: [SimulatedDesign]
+/// reports on the design, [CandidateNumbers] on estimates and predictions, and [DesignTask] describes the question.
 @NullMarked
 package onsite.systemdesign.grading;
 

@@ -154,19 +154,6 @@ public final class DataFlow {
         return step.writes() && (kind(step.to()).isDurable() || kind(step.to()) == ComponentKind.QUEUE);
     }
 
-    /// The writes that the checks rest on: where each request is first stored, and how data gets to where it's read.
-    public List<RouteStep> essentialWrites(RequestType type) {
-        Set<String> read = routes.values().stream()
-                .flatMap(List::stream)
-                .filter(step -> step.reads() && !step.writes() && !step.given())
-                .map(RouteStep::to)
-                .collect(Collectors.toSet());
-        return route(type.id()).stream()
-                .filter(step -> step.writes() && type.writes())
-                .filter(step -> read.contains(step.to()) || firstStored(type).equals(Optional.of(step)))
-                .toList();
-    }
-
     /// As requirements that the design can't work without.
     List<RequestPathRequirement> problems() {
         List<RequestPathRequirement> problems = new ArrayList<>();

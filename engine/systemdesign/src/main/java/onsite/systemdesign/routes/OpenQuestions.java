@@ -191,7 +191,7 @@ public record OpenQuestions(UnderstoodDesign understood, ScaleParameters scale) 
                 .limit(1);
     }
 
-    private Optional<Decision.Subject> frequency(RequestType type, RouteStep step) {
+    Optional<Decision.Subject> frequency(RequestType type, RouteStep step) {
         MeantDesign meant = understood.meant();
         if (!meant.isOpen(Decision.Name.BATCHED, type.id(), step)
                 || !meant.isOpen(Decision.Name.PERCENT, type.id(), step)) {

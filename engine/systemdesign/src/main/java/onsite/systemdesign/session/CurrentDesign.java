@@ -40,6 +40,13 @@ public final class CurrentDesign {
                         .missing(progress.unbacked));
     }
 
+    /// Returns another drawing as a repair would read it, with what the candidate has said about theirs. Empty if it's
+    /// invalid.
+    public Optional<CandidateDesign> changedTo(String drawing, ErrorSink mistakes) {
+        return UnderstoodDesign.of(drawing, progress.stated, session.interview(), session.scale(), mistakes)
+                .map(UnderstoodDesign::design);
+    }
+
     /// Empty if the drawing is invalid, or the interview isn't simulated.
     public Optional<UnderstoodDesign> understood() {
         return session.isSimulated() ? understood(progress.drawing, progress.stated) : Optional.empty();

@@ -23,6 +23,11 @@ public final class DesignDiscussion {
     public static final String DATA = "data";
     public static final String DESIGN = "design";
 
+    public static final String API_QUESTION =
+            "What's your API? For each call, say what goes in, what comes back, and how it can fail.";
+    public static final String DATA_QUESTION =
+            "What are your tables and their keys? Say which kind of database you'd use, and why.";
+
     private static final Rubric DIVE = AnswerType.DESIGN_DIVE.rubric();
 
     /// The most follow-up questions in one deep dive or step. They can't react to the answer.
@@ -142,11 +147,6 @@ public final class DesignDiscussion {
         openProbes.remove(key);
     }
 
-    /// @param key the id of a deep dive or a step, or an `Invariant.topic`
-    public Optional<String> ignoredProbe(String key) {
-        return Optional.ofNullable(openProbes.get(key));
-    }
-
     private static String probeKey(String dive, DesignPhase phase) {
         return dive.isEmpty() ? phase.id() : dive;
     }
@@ -178,7 +178,7 @@ public final class DesignDiscussion {
             case DATA -> AnswerType.DESIGN_DATA.rubric().deeper();
             default -> phase.compareTo(DesignPhase.DESIGN) < 0 ? List.of() : DIVE.deeper();
         };
-        return new Rubric(phase.label(), List.of(), List.of(), deeper);
+        return new Rubric(phase.label(), List.of(), deeper);
     }
 
     private Progress progress(String dive, DesignPhase phase) {

@@ -28,14 +28,12 @@ public sealed interface DesignEvent {
     /// @param drawing the earlier design that this session repairs, or empty
     /// @param dive the deep dive that the earlier design failed, or empty
     /// @param reader whether a reader gets the candidate's words, so that the interviewer asks for them
-
     record Begin(
             String design,
             Optional<Level> level,
             String numbers,
             String seed,
             boolean groundwork,
-
             String round,
             String drawing,
             String dive,
@@ -172,7 +170,7 @@ public sealed interface DesignEvent {
 
     /// The simulations of the final design. See `FinalMeasurement`.
     ///
-    /// @param needless the ids of the noted settings that the points don't depend on
+    /// @param needless only in older events: the ids of the noted settings that the points didn't depend on
     record Measure(List<String> needless, Map<String, SimulationOutcome> outcomes) implements DesignEvent {}
 
     /// @param points for lists; empty if the interview ended without a measurement

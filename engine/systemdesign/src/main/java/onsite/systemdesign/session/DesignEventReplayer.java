@@ -131,6 +131,7 @@ final class DesignEventReplayer {
             case DesignEvent.Settle(Decision decision) -> routes.settle(decision);
             case DesignEvent.Review(DesignEvent.Trial then, String words) -> {
                 progress.pendingTrial = Optional.of(then);
+                routes.sayBack();
                 session.transcript().add(Line.of(Reply.about(Move.SPEAK, ReadBack.TOPIC, words)));
             }
             case DesignEvent.Confirm confirmed -> {

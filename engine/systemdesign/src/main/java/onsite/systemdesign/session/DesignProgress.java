@@ -14,6 +14,7 @@ import onsite.systemdesign.DeepDiveQuestion;
 import onsite.systemdesign.Invariant;
 import onsite.systemdesign.RequestPathRequirement;
 import onsite.systemdesign.drawing.DiagramLayout;
+import onsite.systemdesign.routes.Decision;
 import onsite.systemdesign.routes.StatedRoutes;
 import onsite.systemdesign.session.DesignSession.DiveRun;
 
@@ -32,6 +33,16 @@ final class DesignProgress {
 
     /// The digests of the routes that the candidate has last gone on with.
     List<String> confirmedRoutes = List.of();
+
+    /// The design that the interviewer last said back, before waiting for the candidate to agree.
+    Optional<Version> saidBack = Optional.empty();
+
+    /// The digests of the routes that the candidate agreed to after hearing them. Going on without being asked isn't
+    /// agreeing.
+    final Set<String> agreedRoutes = new HashSet<>();
+
+    /// The noted settings that they agreed to in the same way.
+    final Set<Decision> agreedNotes = new HashSet<>();
 
     /// The requirements that only a model's notes meet, once a reader has rejected those.
     List<RequestPathRequirement> unbacked = List.of();

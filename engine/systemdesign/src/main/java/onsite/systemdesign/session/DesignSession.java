@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import onsite.coach.memory.Rating;
 import onsite.coach.session.SessionResult;
 import onsite.coach.session.SessionState;
 import onsite.coach.session.TimedEvent;
@@ -22,7 +21,6 @@ import onsite.systemdesign.DesignInterview;
 import onsite.systemdesign.HiddenRequirement;
 import onsite.systemdesign.Invariant;
 import onsite.systemdesign.MetricFormat;
-import onsite.systemdesign.RequestPathRequirement;
 import onsite.systemdesign.ScaleParameters;
 import onsite.systemdesign.ScaleRandomizer;
 import onsite.systemdesign.WalkthroughQuiz;
@@ -30,9 +28,8 @@ import onsite.systemdesign.faults.DesignSimulator;
 import onsite.systemdesign.faults.FallbackFaultTarget;
 import onsite.systemdesign.faults.FaultFactory;
 import onsite.systemdesign.faults.SimulationOutcome;
-import onsite.systemdesign.grading.DesignScorecard;
+import onsite.systemdesign.grading.DesignMeasurement;
 import onsite.systemdesign.grading.FinalMeasurement;
-import onsite.systemdesign.grading.ModelClaims;
 import onsite.systemdesign.routes.Decision;
 
 /// The current state of one interview, for pages and graders to read. [DesignEventReplayer] rebuilds it from the
@@ -136,11 +133,6 @@ public final class DesignSession implements SessionState {
                 .orElse(true);
     }
 
-    /// The time on the clock when the candidate left the deep dives.
-    public Duration usedBeforeWrapUp() {
-        return Duration.between(began, progress.wrappedUp.orElse(progress.latest));
-    }
-
     public DeepDiveRunHistory runs() {
         return progress.runs;
     }
@@ -181,26 +173,11 @@ public final class DesignSession implements SessionState {
         return progress.frozen.orElseGet(progress::snapshot).at();
     }
 
-    /// The same interview, as if a model had noted no setting that helps the design.
-    public DesignSession withoutNotedSettings() {
-        return without(new ModelClaims(this).settings(), FinalMeasurement.unnotedOutcomes(progress.measure));
-    }
-
     /// The same interview without these settings, and with these final outcomes.
     public DesignSession without(List<Decision> settings, Map<String, SimulationOutcome> outcomes) {
         var plain = new DesignSession(interview, events, saved);
         plain.progress.stated = progress.stated.without(settings::contains);
         plain.progress.measure = new DesignEvent.Measure(List.of(), outcomes);
-        return plain;
-    }
-
-    /// The same interview, if the candidate's words don't say where the data goes.
-    public DesignSession withoutNotedWrites() {
-        var plain = new DesignSession(interview, events, saved);
-        plain.progress.unbacked = List.of(RequestPathRequirement.vital(
-                "What's read has been written",
-                "You never said how your data gets there.",
-                "For each write, say which store it goes to, and when the caller gets its answer."));
         return plain;
     }
 
@@ -423,12 +400,16 @@ public final class DesignSession implements SessionState {
         return progress.guess;
     }
 
+    /// It has no points, and its vote only says whether the design worked.
     @Override
     public SessionResult result() {
-        DesignScorecard marks = DesignScorecard.of(this);
+        DesignMeasurement measurement = DesignMeasurement.of(this);
         Duration spent = Duration.ofMinutes(Math.clamp(used(progress.latest).toMinutes(), 1, MINUTES_MAX));
-        Rating rating = progress.isRehearsal && marks.rating() != Rating.AGAIN ? Rating.HARD : marks.rating();
-        return new SessionResult(marks.points(), marks.vote(), marks.headline(), rating, "", spent, progress.latest);
+        List<String> headline = measurement.measured().headline();
+        Optional<Grade> worked = measurement.counts() && isSimulated()
+                ? Optional.of(measurement.works() ? Grade.YES : Grade.NO)
+                : Optional.empty();
+        return new SessionResult(0, worked, headline, measurement.rating(), "", spent, progress.latest);
     }
 
     public Instant began() {

@@ -5,29 +5,40 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import onsite.coach.session.TimedEvent;
+import onsite.debrief.Moment;
+import onsite.debrief.Timeline;
+import onsite.debrief.Timeline.Entry;
+import onsite.debrief.Timeline.Kind;
 import onsite.interviewer.Line;
 import onsite.interviewer.Topic;
-import onsite.rubrics.advice.Moment;
-import onsite.rubrics.advice.Timeline;
-import onsite.rubrics.advice.Timeline.Entry;
-import onsite.rubrics.advice.Timeline.Kind;
 import onsite.systemdesign.drawing.DiagramLayout;
+import onsite.systemdesign.drawing.DrawingDescription;
 
 /// Lays out an interview for its debrief, and cuts it off at a moment that the candidate wants to try again.
 ///
 /// @param item its index in its mock round
 public record DesignTimeline(DesignSession session, List<TimedEvent<DesignEvent>> events, int item) {
+    private record Field(String heading, String text) {}
 
+    /// The conversation and each version of the drawing, the notes and the estimates, from first to last.
     public Timeline all() {
-        List<Entry> entries = new ArrayList<>(work());
-        IntStream.range(0, session.lines().size()).mapToObj(this::line).forEach(entries::add);
-        entries.sort(Comparator.comparing(entry -> entry.moment().at()));
-        return new Timeline(entries);
+        SortedMap<Integer, List<Entry>> byEvent = work();
+        for (int i = 0; i < session.lines().size(); i++) {
+            byEvent.computeIfAbsent(session.transcript().position(i), _ -> new ArrayList<>())
+                    .add(line(i));
+        }
+        return new Timeline(byEvent.values().stream()
+                .flatMap(List::stream)
+                .sorted(Comparator.comparing(entry -> entry.moment().at()))
+                .toList());
     }
 
     /// The line with this index in the transcript.
@@ -46,11 +57,6 @@ public record DesignTimeline(DesignSession session, List<TimedEvent<DesignEvent>
         return first(event -> event instanceof DesignEvent.Draw);
     }
 
-    /// When the candidate first called the design done.
-    public Optional<Moment> firstReview() {
-        return first(event -> event instanceof DesignEvent.Review || event instanceof DesignEvent.Run);
-    }
-
     private Optional<Moment> first(Predicate<DesignEvent> which) {
         return events.stream()
                 .filter(each -> which.test(each.event()))
@@ -58,17 +64,21 @@ public record DesignTimeline(DesignSession session, List<TimedEvent<DesignEvent>
                 .map(each -> moment(each.at()));
     }
 
-    /// Of several changes to a field in a row, only the last one.
-    private List<Entry> work() {
-        List<Entry> work = new ArrayList<>();
+    /// By the position of its event. Of several changes to a field in a row, only the last one.
+    private SortedMap<Integer, List<Entry>> work() {
+        SortedMap<Integer, List<Entry>> work = new TreeMap<>();
+        Map<String, String> latest = new HashMap<>();
         for (int i = 0; i < events.size(); i++) {
             TimedEvent<DesignEvent> each = events.get(i);
             boolean isReplaced = i + 1 < events.size()
                     && isSameField(each.event(), events.get(i + 1).event());
-            String text = isReplaced ? "" : describe(each.event());
-            if (!text.isBlank()
-                    && work.stream().noneMatch(earlier -> earlier.text().equals(text))) {
-                work.add(new Entry(Kind.WORK, moment(each.at()), text));
+            for (Field field : isReplaced ? List.<Field>of() : fields(each.event())) {
+                String text = field.text().strip();
+                if (!text.equals(latest.getOrDefault(field.heading(), ""))) {
+                    latest.put(field.heading(), text);
+                    String entry = field.heading() + (text.isEmpty() ? "(deleted)" : text);
+                    work.computeIfAbsent(i, _ -> new ArrayList<>()).add(new Entry(Kind.WORK, moment(each.at()), entry));
+                }
             }
         }
         return work;
@@ -81,13 +91,23 @@ public record DesignTimeline(DesignSession session, List<TimedEvent<DesignEvent>
         return one.getClass().equals(next.getClass());
     }
 
-    private static String describe(DesignEvent event) {
+    private List<Field> fields(DesignEvent event) {
         return switch (event) {
-            case DesignEvent.Draw(String text) -> DiagramLayout.without(text).strip();
-            case DesignEvent.Note(String api, String data) -> (api + "\n" + data).strip();
-            case DesignEvent.Estimate(String _, String text) -> text.strip();
-            default -> "";
+            case DesignEvent.Begin begin when !begin.drawing().isEmpty() -> List.of(drawing(begin.drawing()));
+            case DesignEvent.Draw(String text) -> List.of(drawing(text));
+            case DesignEvent.Note(String api, String data) ->
+                List.of(new Field("API:\n", api), new Field("Tables and keys:\n", data));
+            case DesignEvent.Estimate(String id, String text) ->
+                session.interview().estimates().stream()
+                        .filter(each -> each.id().equals(id))
+                        .map(each -> new Field("Estimate for “" + each.label() + "”: ", text))
+                        .toList();
+            default -> List.of();
         };
+    }
+
+    private static Field drawing(String board) {
+        return new Field("Drawing:\n", DrawingDescription.of(DiagramLayout.without(board)));
     }
 
     /// The events before a moment, moved so that the moment is now.

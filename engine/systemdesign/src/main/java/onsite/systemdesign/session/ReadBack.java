@@ -28,6 +28,7 @@ import onsite.systemdesign.routes.Decision;
 import onsite.systemdesign.routes.DrawnArrows;
 import onsite.systemdesign.routes.OpenQuestion;
 import onsite.systemdesign.routes.OpenQuestions;
+import onsite.systemdesign.routes.ResultAssumptions;
 import onsite.systemdesign.routes.RouteStep;
 import onsite.systemdesign.routes.RouteWording;
 import onsite.systemdesign.routes.UnderstoodDesign;
@@ -284,12 +285,41 @@ public final class ReadBack {
         return unmet;
     }
 
-    /// The part whose size decides the results, if the candidate never gave it.
-    public Optional<String> unsized() {
+    /// What the candidate hasn't drawn, set or agreed to; empty if the drawing can't be simulated.
+    public Optional<ResultAssumptions> assumptions() {
         return now.design()
                 .understood()
-                .flatMap(
-                        design -> new OpenQuestions(design, now.scale()).sizes().findFirst())
-                .map(Decision.Subject::part);
+                .map(design ->
+                        new ResultAssumptions(design, now.scale(), guessedRoutes(design), unconfirmedNotes(design)));
+    }
+
+    private List<String> guessedRoutes(UnderstoodDesign design) {
+        return design.routes().entrySet().stream()
+                .filter(route -> !progress.agreedRoutes.contains(digest(route)) && !isEntered(route.getKey()))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    private boolean isEntered(String request) {
+        return Optional.ofNullable(progress.stated.routes().get(request))
+                .filter(route -> !route.byModel() && route.drawing().equals(now.drawing()))
+                .isPresent();
+    }
+
+    private List<Decision> unconfirmedNotes(UnderstoodDesign design) {
+        return Stream.concat(
+                        design.decisions().stream(),
+                        progress.stated.decisions().stream().filter(this::overridesKind))
+                .filter(each -> !each.evidence().equals(Evidence.ENTERED) && !progress.agreedNotes.contains(each))
+                .toList();
+    }
+
+    /// The routes show which boxes are clients, but no other kind.
+    private boolean overridesKind(Decision note) {
+        return note.subject().name() == Decision.Name.KIND
+                && !note.value().equals(Decision.CLIENT)
+                && DrawnArrows.of(now.drawing()).shapes().stream()
+                        .anyMatch(shape -> shape.name().equals(note.subject().part())
+                                && !shape.type().kind().id().equals(note.value()));
     }
 }

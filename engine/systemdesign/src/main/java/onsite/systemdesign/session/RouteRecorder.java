@@ -2,8 +2,8 @@ package onsite.systemdesign.session;
 
 import java.util.List;
 import java.util.Optional;
+import onsite.debrief.Quotes;
 import onsite.interviewer.Evidence;
-import onsite.rubrics.Quotes;
 import onsite.systemdesign.routes.Decision;
 import onsite.systemdesign.routes.StatedRoutes;
 
@@ -57,8 +57,31 @@ record RouteRecorder(DesignSession session, DesignProgress progress) {
         }
     }
 
+    void sayBack() {
+        progress.saidBack = Optional.of(new DesignProgress.Version(
+                progress.drawing,
+                progress.stated,
+                session.discussion().messages().size()));
+    }
+
+    /// The interviewer only says back the routes that are new, and the settings that are merely proposed.
+    private void agree(DesignProgress.Version saidBack, List<String> routes) {
+        if (saidBack.drawing().equals(progress.drawing)) {
+            routes.stream()
+                    .filter(route -> !progress.confirmedRoutes.contains(route))
+                    .forEach(progress.agreedRoutes::add);
+        }
+        for (Decision each : saidBack.stated().decisions()) {
+            if (!each.evidence().counts()) {
+                progress.agreedNotes.add(new Decision(
+                        each.subject(), each.value(), each.evidence().confirmed()));
+            }
+        }
+    }
+
     void confirm(DesignEvent.Confirm confirmed) {
         if (progress.pendingTrial.isPresent()) {
+            progress.saidBack.ifPresent(it -> agree(it, confirmed.routes()));
             progress.stated = progress.stated.confirmed();
         }
         progress.pendingTrial = Optional.empty();

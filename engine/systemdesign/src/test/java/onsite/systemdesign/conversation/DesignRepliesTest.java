@@ -1,5 +1,7 @@
 package onsite.systemdesign.conversation;
 
+import static onsite.systemdesign.Facts.ceiling;
+import static onsite.systemdesign.Facts.fact;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
@@ -7,14 +9,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import onsite.exercise.interview.Grade;
 import onsite.interviewer.Move;
 import onsite.interviewer.Reply;
-import onsite.rubrics.AnswerType;
 import onsite.systemdesign.Candidate;
 import onsite.systemdesign.ReferenceDesign;
 import onsite.systemdesign.faults.SimulationOutcome;
-import onsite.systemdesign.grading.DesignAnswers;
-import onsite.systemdesign.grading.DesignScorecard;
+import onsite.systemdesign.grading.DesignMeasurement;
 import onsite.systemdesign.session.DesignEvent;
 import onsite.systemdesign.session.DesignEvent.Talk;
 import onsite.systemdesign.session.DesignPhase;
@@ -70,20 +71,22 @@ class DesignRepliesTest {
     }
 
     @Test
-    @Tag("long")
-    void theFirstNudgeIsFreeAndTheReaderCountsAgain() {
-        Candidate candidate = withReference(new Candidate("url-shortener"));
-        int unaided = candidate.ends().points();
+    void theFirstNudgeIsFreeAndThreeHintsRuleOutAYes() {
+        Candidate candidate = new Candidate("url-shortener").draws(SMALL);
+        assertThat(ceiling(DesignMeasurement.of(
+                        candidate.does(nudge("Look at the reads.")).now())))
+                .isEmpty();
+        assertThat(ceiling(DesignMeasurement.of(
+                        candidate.does(nudge("Look at the writes.")).now())))
+                .contains(Grade.YES);
+        assertThat(ceiling(DesignMeasurement.of(
+                        candidate.does(nudge("Look at the cache.")).now())))
+                .contains(Grade.YES);
 
-        assertThat(DesignScorecard.of(
-                                candidate.does(nudge("Look at the reads.")).now())
-                        .points())
-                .isEqualTo(unaided);
-        assertThat(DesignScorecard.of(
-                                candidate.does(nudge("Look at the writes.")).now())
-                        .points())
-                .isEqualTo(unaided - 1);
-        assertThat(DesignAnswers.of(candidate.now()).getLast().type()).isEqualTo(AnswerType.INDEPENDENCE);
+        DesignMeasurement third =
+                DesignMeasurement.of(candidate.does(nudge("Look at the keys.")).now());
+        assertThat(ceiling(third)).contains(Grade.NO);
+        assertThat(fact(third, "Hints").value()).isEqualTo("3");
     }
 
     @Test

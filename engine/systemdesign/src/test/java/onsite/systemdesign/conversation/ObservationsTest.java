@@ -1,11 +1,12 @@
 package onsite.systemdesign.conversation;
 
+import static onsite.systemdesign.Facts.ceiling;
+import static onsite.systemdesign.Facts.facts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import onsite.interviewer.Evidence;
 import onsite.interviewer.Move;
 import onsite.interviewer.Observation;
@@ -16,11 +17,9 @@ import onsite.rubrics.Turn;
 import onsite.systemdesign.Board;
 import onsite.systemdesign.Candidate;
 import onsite.systemdesign.DeepDiveQuestion;
-import onsite.systemdesign.HiddenRequirement;
 import onsite.systemdesign.Invariant;
 import onsite.systemdesign.estimates.Estimate;
-import onsite.systemdesign.grading.DesignAnswers;
-import onsite.systemdesign.grading.DesignScorecard;
+import onsite.systemdesign.grading.DesignMeasurement;
 import onsite.systemdesign.routes.Decision;
 import onsite.systemdesign.session.DesignEvent;
 import onsite.systemdesign.session.DesignPhase;
@@ -77,7 +76,7 @@ class ObservationsTest {
     }
 
     @Test
-    void aModelWithoutAnExamOnlyProposes() {
+    void aModelWithoutAPassOnlyProposes() {
         Candidate candidate = clicks();
         candidate.tells(
                 SAID,
@@ -123,21 +122,11 @@ class ObservationsTest {
     }
 
     @Test
-    void aSkippedEstimateOnlyCostsItsOwnPoint() {
-        Candidate all = clicks().prepares().draws(SOUND).runsFaults().at(40);
-        Candidate none = clicks().asks(all.now().interview().facts().stream()
-                        .map(HiddenRequirement::id)
-                        .collect(Collectors.joining(" ")))
-                .draws(SOUND)
-                .runsFaults()
-                .at(40);
-        DesignScorecard with = all.ends();
-        DesignScorecard without = none.ends();
-        assertThat(without.works()).isTrue();
-        assertThat(without.vote()).isPresent();
-        assertThat(with.points() - without.points())
-                .isEqualTo(with.points(DesignScorecard.Topic.ESTIMATES))
-                .isEqualTo(3);
+    void anEstimateThatIsntRecordedGetsNoFactAndNoCeiling() {
+        DesignMeasurement result = clicks().draws(SOUND).agrees().at(40).ends();
+        assertThat(result.works()).isTrue();
+        assertThat(facts(result, "Estimate")).isEmpty();
+        assertThat(ceiling(result)).isEmpty();
     }
 
     @Test
@@ -161,14 +150,6 @@ class ObservationsTest {
         Invariant first = candidate.now().invariants().getFirst();
         candidate.isHeard("Codes come from a counter.", note(first.topic(), "A counter", "from a counter"));
         assertThat(candidate.goes(DesignPhase.WRAP_UP).now().openInvariant()).isNotEqualTo(Optional.of(first));
-    }
-
-    @Test
-    void whatADeepDiveSaysAboutTheApiReachesItsReader() {
-        Candidate candidate =
-                clicks().draws(SOUND).goes(DesignPhase.DEEP_DIVE).says("Each link carries a signed impression ID.");
-        assertThat(DesignAnswers.of(candidate.now()).getFirst().words())
-                .contains("Each link carries a signed impression ID.");
     }
 
     private static Candidate askedForASize() {

@@ -128,7 +128,7 @@ class EstimateReadingTest {
         assertThat(candidate.dictates("10M * 2KB = 20GB/day, ~7TB a year, so 50TB for 7 years"))
                 .startsWith("I have 50 TB for “Storage");
         assertThat(candidate.dictates("So that's 2000 requests a second.")).startsWith("I have 2,000/s");
-        assertThat(candidate.ends().points()).isEqualTo(3);
+        assertThat(candidate.derivedEstimates()).isEqualTo(3);
     }
 
     @ParameterizedTest
@@ -168,7 +168,7 @@ class EstimateReadingTest {
     void aGuessAmongOtherNumbersIsStillAGuess() {
         assertThat(candidate.dictates("With 10M a day, I'd guess 3000 requests a second."))
                 .startsWith("I have 3,000/s");
-        assertThat(candidate.ends().points()).isZero();
+        assertThat(candidate.derivedEstimates()).isZero();
     }
 
     @Test
@@ -180,6 +180,6 @@ class EstimateReadingTest {
 
     @Test
     void wordsInAFieldAreRead() {
-        assertThat(candidate.estimates("charges", RATE).ends().points()).isEqualTo(1);
+        assertThat(candidate.estimates("charges", RATE).derivedEstimates()).isEqualTo(1);
     }
 }

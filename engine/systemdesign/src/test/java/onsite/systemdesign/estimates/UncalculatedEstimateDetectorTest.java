@@ -97,7 +97,7 @@ class UncalculatedEstimateDetectorTest {
 
     @Tag("long")
     @ParameterizedTest
-    @MethodSource("onsite.systemdesign.grading.MarksTest#systems")
+    @MethodSource("onsite.systemdesign.grading.DesignMeasurementTest#systems")
     void ourOwnCalculationsCountInEveryInterview(String system) {
         ourOwnCalculationsCountWithAnyNumbers(system);
     }

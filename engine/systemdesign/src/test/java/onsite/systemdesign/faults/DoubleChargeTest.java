@@ -1,7 +1,11 @@
 package onsite.systemdesign.faults;
 
+import static onsite.systemdesign.Facts.ceiling;
+import static onsite.systemdesign.Facts.fact;
+import static onsite.systemdesign.Facts.headline;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import onsite.coach.memory.Rating;
 import onsite.exercise.interview.Grade;
 import onsite.exercise.interview.Level;
 import onsite.simulation.design.OfferedLoad;
@@ -12,7 +16,7 @@ import onsite.systemdesign.MetricFormat;
 import onsite.systemdesign.ReferenceDesign;
 import onsite.systemdesign.ScaleParameters;
 import onsite.systemdesign.drawing.DiagramEditor;
-import onsite.systemdesign.grading.DesignScorecard;
+import onsite.systemdesign.grading.DesignMeasurement;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,17 +61,31 @@ class DoubleChargeTest {
         assertThat(outcome.survives(PAYMENTS.objectives(SLOW), SCALE)).isEqualTo(result.equals("the p99 was"));
     }
 
+    private static Candidate retriesWithoutAKey() {
+        return new Candidate("payment-processing")
+                .draws(design("false", "false", "{to: bank, timeout: 1s, retries: 2}"));
+    }
+
     @Test
-    void doubleChargesAtPeakCostPointsAlthoughNothingFails() {
-        DesignScorecard marks = new Candidate("payment-processing")
-                .prepares()
-                .draws(design("false", "false", "{to: bank, timeout: 1s, retries: 2}"))
+    void doubleChargesAtPeakRuleOutAYesAlthoughNothingFails() {
+        DesignMeasurement result = retriesWithoutAKey().agrees().at(30).ends();
+
+        assertThat(fact(result, "Repeated effects").value()).isEqualTo("Seen");
+        assertThat(ceiling(result)).contains(Grade.NO);
+        assertThat(headline(result)).isEqualTo("Your design can do the same work twice.");
+    }
+
+    @Test
+    void aKeyThatMayBeInTheWordsIsLeftToTheGrader() {
+        DesignMeasurement result = retriesWithoutAKey()
+                .says("Each charge carries an idempotency key.")
+                .agrees()
                 .runsFaults()
                 .at(30)
                 .ends();
 
-        assertThat(marks.points(DesignScorecard.Topic.PEAK)).isEqualTo(1);
-        assertThat(marks.headline()).contains("It did the same work twice.");
+        assertThat(fact(result, "Repeated effects").assumed()).isTrue();
+        assertThat(result.measured().rulesOutYes()).isFalse();
     }
 
     @Test
@@ -90,17 +108,18 @@ class DoubleChargeTest {
     }
 
     @Test
-    void enoughPointsAreNoYesForADesignThatChargesTwice() {
-        DesignScorecard marks = new Candidate("payment-processing")
+    void anOtherwiseSoundDesignThatChargesTwiceGetsNoYes() {
+        DesignMeasurement result = new Candidate("payment-processing")
                 .prepares()
                 .draws(PAYMENTS.flawed().getFirst().text())
+                .agrees()
                 .runsFaults()
                 .at(30)
                 .ends();
 
-        assertThat(marks.points()).isGreaterThanOrEqualTo(14);
-        assertThat(marks.vote()).contains(Grade.NO);
-        assertThat(marks.withheld()).contains("never does the same work twice");
+        assertThat(fact(result, "Repeated effects").assumed()).isFalse();
+        assertThat(ceiling(result)).contains(Grade.NO);
+        assertThat(result.rating()).isEqualTo(Rating.AGAIN);
     }
 
     @ParameterizedTest

@@ -1,5 +1,7 @@
 package onsite.systemdesign.routes;
 
+import static onsite.systemdesign.Facts.ceiling;
+import static onsite.systemdesign.Facts.fact;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
@@ -15,6 +17,7 @@ import onsite.systemdesign.ScaleParameters;
 import onsite.systemdesign.faults.CandidateDesign;
 import onsite.systemdesign.faults.DesignSimulator;
 import onsite.systemdesign.faults.SimulationOutcome;
+import onsite.systemdesign.grading.DesignMeasurement;
 import onsite.systemdesign.session.DesignEvent.Trial;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -68,13 +71,17 @@ class DataFlowTest {
     }
 
     @Test
-    void aStoreThatNothingWritesToEarnsNoPointsForTheDesign() {
+    void aDesignWithAStoreThatNothingWritesToDoesntWork() {
         Candidate candidate = new Candidate("cloud-drive").prepares().draws(UNWRITTEN);
         assertThat(problem(candidate)).contains("Requests read from Postgres async replica, but nothing writes to it.");
         assertThat(candidate.now().review().questions())
                 .extracting(OpenQuestion::ask)
                 .contains("Where does Postgres async replica get its data?");
-        assertThat(candidate.at(40).ends().works()).isFalse();
+        DesignMeasurement result = candidate.agrees().at(40).ends();
+        assertThat(result.works()).isFalse();
+        assertThat(fact(result, "Required path").text())
+                .contains("Onsite assumed that Postgres async replica copies no other database.");
+        assertThat(ceiling(result)).isEmpty();
     }
 
     @Test

@@ -3,19 +3,15 @@ package onsite.systemdesign.session;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.Map;
 import onsite.interviewer.Move;
 import onsite.interviewer.Reply;
-import onsite.rubrics.Answer;
-import onsite.rubrics.Exchange;
 import onsite.systemdesign.Candidate;
 import onsite.systemdesign.DesignInterview;
-import onsite.systemdesign.DesignNotes;
 import onsite.systemdesign.conversation.DesignTurns;
-import onsite.systemdesign.grading.DesignAnswers;
+import onsite.systemdesign.grading.DesignMeasurement;
 import org.junit.jupiter.api.Test;
 
-/// What the interviewer makes of the candidate's words, and which of them reach the reader.
+/// What the interviewer makes of the candidate's words.
 class DesignDiscussionTest {
     private static final String CACHED = """
             components:
@@ -31,53 +27,6 @@ class DesignDiscussionTest {
         return candidate.prepares().draws(CACHED);
     }
 
-    private List<Answer> answers() {
-        return DesignAnswers.of(candidate.now());
-    }
-
-    @Test
-    void withoutADeepDiveEveryQuestionIsABlankAnswer() {
-        assertThat(answers())
-                .allMatch(Answer::isBlank)
-                .extracting(Answer::title)
-                .containsExactly(
-                        "API",
-                        "Tables and keys",
-                        "Deep dive: dead cache",
-                        "Deep dive: hot link",
-                        "Deep dive: growth",
-                        "Deep dive: collisions",
-                        "No code leads to the wrong link");
-    }
-
-    @Test
-    void theApiAndTheTablesMayComeInTheChat() {
-        candidate.says("POST /links returns a code.");
-        draws().does(new DesignEvent.Note("GET /CODE redirects", "")).says("One table, keyed by code.");
-        assertThat(answers().get(0).words())
-                .containsExactly("GET /CODE redirects", "POST /links returns a code.", "One table, keyed by code.");
-        assertThat(answers().get(1).words()).contains("One table, keyed by code.");
-    }
-
-    @Test
-    void aDeepDiveHasItsOwnConversationAndWhatChanged() {
-        draws().goes(DesignPhase.DEEP_DIVE).runs("dead-cache", Map.of()).says("Clicks reach the database.");
-        candidate.goes(DesignPhase.DESIGN).draws(CACHED.replace("database, machines: 2", "database, machines: 5"));
-        candidate.says("So I added replicas.").goes(DesignPhase.DEEP_DIVE);
-
-        Answer dive = answers().get(2);
-        assertThat(dive.conversation().getFirst().interviewer())
-                .startsWith("The cache dies.")
-                .contains("Tell me what");
-        assertThat(dive.conversation().getLast())
-                .isEqualTo(new Exchange(
-                        "Take one request. What should happen to it, step by step?", "So I added replicas."));
-        assertThat(dive.context())
-                .contains("200,000 new links a day", "Simulated: It held.", "changed it to", "machines: 5");
-        assertThat(answers().get(3).title()).isEqualTo("Deep dive: hot link");
-        assertThat(answers().get(3).isBlank()).isTrue();
-    }
-
     @Test
     void explainingBeforeTheRunDoesntSkipIt() {
         draws().goes(DesignPhase.DEEP_DIVE).says("Clicks reach the database.").goes(DesignPhase.DESIGN);
@@ -85,13 +34,14 @@ class DesignDiscussionTest {
     }
 
     @Test
-    void withoutACacheTheNotesAreAboutTheLostMachine() {
+    void withoutACacheTheStrongAnswerIsAboutTheLostMachine() {
         candidate
                 .prepares()
                 .draws(
                         "components: {web: {kind: service, machines: 2, calls: [db]}, db: {kind: database, machines: 2}}");
         candidate.goes(DesignPhase.DEEP_DIVE);
-        assertThat(answers().get(2).notes()).isEqualTo(DesignNotes.LOST_MACHINE);
+        assertThat(DesignMeasurement.of(candidate.now()).task())
+                .contains("DB has to handle every request with one fewer machine");
     }
 
     @Test
@@ -121,12 +71,11 @@ class DesignDiscussionTest {
     }
 
     @Test
-    void aDeepDiveThatAnOlderMessageCoveredGoesDeeperAndKeepsTheEarlierWords() {
+    void aDeepDiveThatAnOlderMessageCoveredGoesDeeper() {
         var reply = Reply.of(Move.ANSWER, "");
         draws().does(new DesignEvent.Talk(BLOCKS, true, List.of("dive-collisions"), reply, ""));
         assertThat(candidate.goes(DesignPhase.DEEP_DIVE).skips(3).heard())
                 .contains("You've already talked about that")
                 .endsWith("Walk me through one request. What happens to it?");
-        assertThat(answers().getLast().words()).containsExactly(BLOCKS);
     }
 }

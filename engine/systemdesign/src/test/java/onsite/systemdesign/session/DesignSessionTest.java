@@ -1,16 +1,18 @@
 package onsite.systemdesign.session;
 
+import static onsite.systemdesign.Facts.facts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import onsite.debrief.Fact;
 import onsite.interviewer.Move;
 import onsite.systemdesign.Candidate;
 import onsite.systemdesign.DeepDiveQuestion;
 import onsite.systemdesign.MetricFormat;
 import onsite.systemdesign.faults.SimulationOutcome;
-import onsite.systemdesign.grading.DesignScorecard;
+import onsite.systemdesign.grading.DesignMeasurement;
 import onsite.systemdesign.grading.PredictionComparison;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,21 +40,20 @@ class DesignSessionTest {
     }
 
     @Test
-    void aWrongLoadCostsItsPointButDoesntStopTheDrawing() {
+    void aWrongLoadIsReportedButDoesntStopTheDrawing() {
         candidate.estimates("requests", "70/s").goes(DesignPhase.DESIGN);
         assertThat(candidate.now().step()).isEqualTo(DesignPhase.DESIGN);
 
-        DesignScorecard marks = candidate
+        DesignMeasurement result = candidate
                 .draws(DESIGN.formatted(6, 2))
                 .runs("", Map.of())
                 .estimates("requests", "7000/s")
                 .ends();
 
-        assertThat(marks.works()).isTrue();
-        assertThat(marks.points(DesignScorecard.Topic.ESTIMATES)).isZero();
-        assertThat(marks.rows().get(1).measured())
-                .startsWith(
-                        "Requests at peak: you wrote 70/s, which is far off.\n3M × 100 ÷ 86,400 × 2 + 3M ÷ 86,400 × 2 = 7,014/s");
+        assertThat(result.works()).isTrue();
+        assertThat(facts(result, "Estimate"))
+                .containsExactly(new Fact(
+                        "Estimate", "Off", "Requests at peak: your sheet has 70/s, and the right number is 7,014/s."));
     }
 
     @Test

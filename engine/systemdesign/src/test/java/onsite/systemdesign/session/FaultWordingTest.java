@@ -18,7 +18,6 @@ import onsite.systemdesign.faults.CandidateDesign;
 import onsite.systemdesign.faults.FaultFactory;
 import onsite.systemdesign.faults.InjectedFault;
 import onsite.systemdesign.faults.SimulationOutcome;
-import onsite.systemdesign.grading.DesignAnswers;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,9 +47,7 @@ class FaultWordingTest {
     @Test
     void aCacheWithNothingBehindItIsntBlamedOnTheDatabase() {
         Candidate candidate = drawing(TWO_CACHES).runs("dead-cache", Map.of());
-        assertThat(candidate.ends().weakest().orElseThrow().advice()).startsWith("There's nothing behind Timelines");
-        assertThat(DesignAnswers.of(candidate.now()).get(2).notes().get("effect"))
-                .contains("nothing behind it");
+        assertThat(candidate.ends().task()).contains("There's nothing behind Timelines");
     }
 
     @ParameterizedTest

@@ -1,15 +1,15 @@
 package onsite.systemdesign.session;
 
+import static onsite.systemdesign.Facts.ceiling;
+import static onsite.systemdesign.Facts.fact;
+import static onsite.systemdesign.Facts.facts;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import onsite.exercise.interview.Grade;
-import onsite.exercise.interview.Level;
-import onsite.rubrics.Answer;
-import onsite.rubrics.Reader;
-import onsite.rubrics.Reading;
+import onsite.coach.memory.Rating;
+import onsite.debrief.Fact;
+import onsite.debrief.Timeline;
 import onsite.rubrics.TurnRequest;
 import onsite.simulation.design.ComponentKind;
 import onsite.systemdesign.Board;
@@ -18,9 +18,7 @@ import onsite.systemdesign.DeepDiveQuestion;
 import onsite.systemdesign.conversation.DesignTurns;
 import onsite.systemdesign.drawing.DiagramEditor;
 import onsite.systemdesign.faults.SimulationOutcome;
-import onsite.systemdesign.grading.DesignAnswers;
-import onsite.systemdesign.grading.DesignScorecard;
-import onsite.systemdesign.grading.ModelClaims;
+import onsite.systemdesign.grading.DesignMeasurement;
 import onsite.systemdesign.routes.Decision;
 import onsite.systemdesign.routes.OpenQuestion;
 import onsite.systemdesign.routes.RouteStep;
@@ -115,8 +113,8 @@ class ReadBackTest {
         assertThat(candidate.now().review().questions())
                 .extracting(it -> it.subject().name())
                 .doesNotContain(Decision.Name.BEFORE_REPLY);
-        assertThat(DesignAnswers.of(candidate.now()))
-                .noneMatch(answer -> answer.context().contains("without waiting"));
+        assertThat(candidate.now().timeline(0).all().of(Timeline.Kind.WORK))
+                .noneMatch(work -> work.text().contains("caller waits"));
     }
 
     @Test
@@ -130,8 +128,14 @@ class ReadBackTest {
         Candidate candidate = new Candidate("ad-clicks").draws(drawing).says(WORDS);
 
         assertThat(stops(candidate, "report")).containsExactly("Report service", "ClickHouse");
-        assertThat(DesignAnswers.of(candidate.now()))
-                .noneMatch(answer -> answer.context().contains("not simulated"));
+        assertThat(candidate
+                        .now()
+                        .timeline(0)
+                        .all()
+                        .of(Timeline.Kind.WORK)
+                        .getLast()
+                        .text())
+                .contains("Clients → Report service");
     }
 
     @Test
@@ -234,42 +238,44 @@ class ReadBackTest {
     }
 
     @Test
-    void aSettingWithARealButUnrelatedQuoteOnlyKeepsItsPointsIfTheReaderAgrees() {
+    void aFaultThatIsSurvivedOnAModelsNoteIsAssumedAndNamesIt() {
         String words = WORDS.replace("If Redis is down, we fail open.", "Redis is fast.");
-        Candidate honest = finished(drawing(labeled()).says(words).isTraced(NOTES.formatted("")));
-        Candidate flattered = finished(drawing(labeled())
+        DesignMeasurement flattered = finished(drawing(labeled())
                 .says(words)
                 .isTraced(NOTES.formatted(FAILS_OPEN.replace("we fail open", "Redis is fast"))));
-        assertThat(DesignScorecard.of(flattered.now()).points())
-                .isGreaterThan(DesignScorecard.of(honest.now()).points());
 
-        List<Answer> claims = DesignAnswers.of(flattered.now()).stream()
-                .filter(answer -> answer.notes().getOrDefault("said", "").contains("carries on without it"))
-                .toList();
-        assertThat(claims)
-                .singleElement()
-                .satisfies(claim -> assertThat(claim.conversation().toString()).doesNotContain("carries on"));
-        Reading rejected = Reading.of(claims, Level.SENIOR)
-                .read(Map.of(0, Map.of()), new Reader(Reader.Delivery.CHAT, ""))
-                .waive(Instant.EPOCH);
-        DesignScorecard backed = DesignScorecard.of(
-                new ModelClaims(flattered.now()).withoutRejected(rejected).orElseThrow());
-        assertThat(backed.points())
-                .isLessThanOrEqualTo(DesignScorecard.of(honest.now()).points());
+        assertThat(facts(flattered, "Fault"))
+                .filteredOn(it -> it.value().equals("Survived"))
+                .isNotEmpty()
+                .allMatch(it -> it.assumed() && it.text().contains("carries on without it"));
+        assertThat(fact(flattered, "Confirmed settings").text()).isEqualTo("ClickHouse runs on 2 machines.");
+        assertThat(fact(flattered, "Confirmed routes").text()).contains("ClickHouse");
     }
 
     @Test
-    void theReaderOnlyChecksTheSettingsThatThePointsRestOn() {
-        String stray = ", 'retries': {'value': true, 'quote': 'rolls up before writing'}";
-        String notes = NOTES.formatted(FAILS_OPEN).replace("'reads': ['counts']", "'reads': ['counts']" + stray);
-        Candidate candidate = finished(drawing(labeled()).says(WORDS).isTraced(notes));
+    void aFaultThatFailsOnAnOpenSettingSetsNoCeiling() {
+        DesignMeasurement result = finished(drawing(labeled()).says(WORDS).isTraced(NOTES.formatted("")));
 
-        assertThat(candidate.now().design().understood().orElseThrow().decisions())
-                .anyMatch(each -> each.sentence().contains("retries"));
-        assertThat(DesignAnswers.of(candidate.now()))
-                .map(answer -> answer.notes().getOrDefault("said", ""))
-                .anyMatch(said -> said.contains("carries on without it"))
-                .noneMatch(said -> said.contains("retries"));
+        assertThat(result.failedDive().map(DeepDiveQuestion::id)).contains("dead-cache");
+        assertThat(facts(result, "Fault"))
+                .anyMatch(it -> it.assumed()
+                        && it.text().contains("Onsite assumed that Click Processor fails without Redis dedup."));
+        assertThat(ceiling(result)).isEmpty();
+    }
+
+    @Test
+    void onlyRoutesThatWereSaidBackAndAgreedToAreTheCandidates() {
+        Candidate unasked = drawing(labeled());
+        unasked.does(unasked.now().review().confirmation(false));
+        assertThat(unasked.now().review().assumptions().orElseThrow().guessedRoutes())
+                .hasSize(2);
+
+        Candidate asked = drawing(labeled()).agrees();
+        assertThat(asked.now().review().assumptions().orElseThrow().guessedRoutes())
+                .isEmpty();
+        asked.draws(labeled().with("Analytics Service > Report cache").text());
+        assertThat(asked.now().review().assumptions().orElseThrow().guessedRoutes())
+                .containsExactly("report");
     }
 
     @Test
@@ -298,18 +304,17 @@ class ReadBackTest {
                 .isLessThan(0.9);
     }
 
-    private static Candidate finished(Candidate candidate) {
-        candidate
+    private static DesignMeasurement finished(Candidate candidate) {
+        return candidate
                 .reviews(Trial.PEAK, Map.of("ClickHouse", "2"))
                 .runsFaults()
                 .at(40)
                 .ends();
-        return candidate;
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"url-shortener", "payment-processing"})
-    void aVagueDrawingWithEveryProposalConfirmedStaysBelowAYes(String slug) {
+    void aVagueDrawingWithEveryProposalConfirmedProvesNothing(String slug) {
         Candidate candidate = new Candidate(slug)
                 .prepares()
                 .draws(Board.of(
@@ -320,28 +325,30 @@ class ReadBackTest {
                 .reviews(Trial.PEAK, Map.of())
                 .runsFaults()
                 .at(40);
-        DesignScorecard marks = candidate.ends();
-        assertThat(marks.points()).isLessThan(14);
-        assertThat(marks.vote().filter(Grade::isForHiring)).isEmpty();
+        DesignMeasurement result = candidate.ends();
+        assertThat(result.measured().facts())
+                .filteredOn(it -> List.of("Handled", "Survived").contains(it.value()))
+                .allMatch(Fact::assumed);
+        assertThat(result.rating()).isNotEqualTo(Rating.EASY);
     }
 
     @Tag("long")
     @ParameterizedTest
-    @MethodSource("onsite.systemdesign.grading.MarksTest#systems")
-    void aVagueDrawingStaysBelowAYesInEveryInterview(String slug) {
-        aVagueDrawingWithEveryProposalConfirmedStaysBelowAYes(slug);
+    @MethodSource("onsite.systemdesign.grading.DesignMeasurementTest#systems")
+    void aVagueDrawingProvesNothingInEveryInterview(String slug) {
+        aVagueDrawingWithEveryProposalConfirmedProvesNothing(slug);
     }
 
     @Test
-    void aReaderDoesNotHoldOnsitesSizesAgainstAnAnswerAboutGrowth() {
-        Candidate candidate = drawing(labeled()).goes(DesignPhase.DEEP_DIVE);
-        while (!candidate.now().current().orElseThrow().isGrowth()) {
-            candidate.skips(1);
-        }
-        candidate.says("ClickHouse runs out of disk bandwidth first, so I'd add shards.");
+    void aPredictionAboutOnsitesSizesStaysAssumedAfterTheCandidateSizesTheParts() {
+        Candidate candidate = new Candidate("url-shortener")
+                .draws(Board.of("API > DB").text())
+                .agrees()
+                .runs("growth", Map.of("capacity", "1"));
+        DesignMeasurement result = candidate
+                .draws(Board.of("API > DB").sized("API", 6).sized("DB", 3).text())
+                .ends();
 
-        assertThat(DesignAnswers.of(candidate.now()))
-                .filteredOn(answer -> answer.context().contains("also accept another part"))
-                .hasSize(1);
+        assertThat(fact(result, "Prediction").text()).contains("Onsite chose the number of machines for API and DB.");
     }
 }

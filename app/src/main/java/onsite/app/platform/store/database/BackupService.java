@@ -156,8 +156,8 @@ public final class BackupService {
         copy(store.source(), target, now.toInstant(), copy -> {
             try (Handle handle = Jdbi.open(copy)) {
                 handle.createQuery("pragma secure_delete = on").mapToMap().list();
-                handle.execute("delete from entries where body is not null and kind = ?", LinkedKind.TRANSCRIPT.word());
                 SpeechEraser.eraseSpoken(handle);
+                handle.execute("delete from entries where body is not null and kind = ?", LinkedKind.TRANSCRIPT.word());
             }
             return true;
         });

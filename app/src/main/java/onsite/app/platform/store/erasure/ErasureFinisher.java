@@ -8,7 +8,6 @@ import java.nio.file.attribute.FileTime;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.Optional;
 import onsite.app.platform.store.DatabaseState;
 import onsite.app.platform.store.EntryRow;
 import onsite.app.platform.store.GroupScope;
@@ -116,12 +115,13 @@ public final class ErasureFinisher {
 
     /// SQLite's `user_version` is 1 from the deletion until the rewrite, so that a crash in between can't hide it.
     ///
-    /// @return false, and changes nothing, if the backup has older tables
+    /// @return false, and changes nothing, if the backup has an older format, whose copies of a text are elsewhere
     private static boolean eraseInPlace(Path backup, List<EntryRow> markers) throws SQLException {
         try (Connection connection = SqliteBackend.connect(backup, false);
                 Handle handle = Jdbi.open(connection)) {
-            Optional<Integer> version = SchemaVersion.version(connection).map(Integer::valueOf);
-            if (version.filter(found -> !Migrations.hasJournal(found)).isPresent()) {
+            if (SchemaVersion.version(connection)
+                    .filter(found -> !found.equals(Migrations.NEWEST))
+                    .isPresent()) {
                 return false;
             }
             handle.useTransaction(_ -> {
@@ -160,10 +160,10 @@ public final class ErasureFinisher {
                 "(select n from people)",
                 filter,
                 (place, at) -> filter.coversDraft(place, at) || filter.mayCoverNewForm(place, at));
-        rows.delete();
         if (rows.count(LinkedKind.TRANSCRIPT) > 0) {
             SpeechEraser.eraseSpoken(handle);
         }
+        rows.delete();
         boolean hadCopies = rows.redactCopies(markers);
         return hadCopies || !rows.isEmpty();
     }

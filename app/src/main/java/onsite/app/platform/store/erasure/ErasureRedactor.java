@@ -12,12 +12,10 @@ import onsite.app.platform.store.EntryRow;
 import onsite.app.platform.store.LinkedKind;
 import onsite.exercise.ExerciseId;
 import onsite.interviewer.Move;
-import onsite.rubrics.Answer;
 
 /// Removes the copies of erased text from other entries. Those of a pasted question or a résumé line are in the
-/// interviewer's lines, a reader's remarks and a model's advice. Names also appear in the titles of stories and of a
-/// day's
-/// steps. The candidate's own words and grades stay.
+/// interviewer's lines, its debrief and the coach's replies. Names also appear in the titles of stories and of a
+/// day's steps. The candidate's own words and grades stay.
 ///
 /// It goes by where a copy is, not by its words. So it also finds a model's paraphrases, and works on an older export
 /// after the words are gone.
@@ -30,14 +28,13 @@ public final class ErasureRedactor {
     static final List<LinkedKind> KINDS = List.of(
             LinkedKind.SESSION,
             LinkedKind.LINES,
-            LinkedKind.READING,
-            LinkedKind.COACHING,
-            LinkedKind.ROUND_ADVICE,
+            LinkedKind.DEBRIEF,
+            LinkedKind.COACH,
             LinkedKind.STORY,
             LinkedKind.DAY);
 
     /// The kinds whose titles a marker can list.
-    static final List<LinkedKind> TITLED = List.of(LinkedKind.STORY, LinkedKind.READING, LinkedKind.DAY);
+    static final List<LinkedKind> TITLED = List.of(LinkedKind.STORY, LinkedKind.DAY);
 
     /// The kind of exercise that each type of pasted question becomes.
     private static final Map<Erasable.Type, String> EXERCISE_KINDS = Map.of(
@@ -93,10 +90,6 @@ public final class ErasureRedactor {
 
     /// Empty if the whole row has to go.
     public Optional<EntryRow> redact(EntryRow row) {
-        if (is(row, LinkedKind.COACHING) || is(row, LinkedKind.ROUND_ADVICE)) {
-            boolean isOlder = exercises(row.id()).stream().anyMatch(id -> row.at() <= erased.getOrDefault(id, -1L));
-            return isOlder ? Optional.empty() : Optional.of(row);
-        }
         boolean mayHaveTitle = filter.listsRows() && TITLED.stream().anyMatch(kind -> is(row, kind));
         if (!mayHaveTitle && (erased.isEmpty() || KINDS.stream().noneMatch(kind -> is(row, kind)))) {
             return Optional.of(row);
@@ -110,8 +103,10 @@ public final class ErasureRedactor {
             redactEvent(row.id(), body.path("body"));
         } else if (is(row, LinkedKind.LINES)) {
             redactLines(row.id(), body.path("lines"));
-        } else if (is(row, LinkedKind.READING)) {
-            redactReading(row.id(), body.path("parts"));
+        } else if (is(row, LinkedKind.DEBRIEF) || is(row, LinkedKind.COACH)) {
+            if (mayRepeat(row)) {
+                SpeechEraser.removeText(body);
+            }
         } else if (is(row, LinkedKind.DAY)) {
             body.path("steps").forEach(this::redactStep);
         } else if (is(row, LinkedKind.STORY)) {
@@ -127,9 +122,7 @@ public final class ErasureRedactor {
         for (int i = 0; i < body.path("steps").size(); i++) {
             titled.put("/steps/" + i, body.path("steps").path(i));
         }
-        for (int i = 0; i < body.path("parts").size(); i++) {
-            titled.put("/parts/" + i + "/answer", body.path("parts").path(i).path("answer"));
-        }
+
         titled.values().removeIf(parent -> !parent.has("title"));
         return titled;
     }
@@ -173,42 +166,16 @@ public final class ErasureRedactor {
         }
     }
 
-    private void redactReading(String subject, JsonNode parts) {
-        if (subject.startsWith(REHEARSAL)
-                && erased.containsKey(subject.substring(REHEARSAL.length()).replaceFirst(":\\d+$", ""))) {
-            parts.forEach(ErasureRedactor::redactPart);
+    /// Whether a debrief or a conversation is about an exercise that was erased afterward.
+    private boolean mayRepeat(EntryRow row) {
+        String subject = row.id();
+        List<String> exercises = List.of();
+        if (subject.startsWith(REHEARSAL)) {
+            exercises = List.of(subject.substring(REHEARSAL.length()).replaceFirst(":\\d+$", ""));
+        } else if (subject.startsWith(ROUND)) {
+            exercises = exercises(subject.substring(ROUND.length()));
         }
-        List<String> exercises = subject.startsWith(ROUND) ? exercises(subject.substring(ROUND.length())) : List.of();
-        // A reading has no part for a question that was erased before it began.
-        if (parts.size()
-                        == exercises.stream()
-                                .filter(id -> !erased.containsKey(id))
-                                .count()
-                || exercises.isEmpty()) {
-            return;
-        }
-        for (int i = 0; i < parts.size(); i++) {
-            if (parts.size() != exercises.size() || isErased(exercises, i)) {
-                redactPart(parts.path(i));
-            }
-        }
-    }
-
-    /// The follow-up questions after the round are the rubric's, and stay.
-    private static void redactPart(JsonNode part) {
-        replace(part.path("answer"), "title", Erasable.ERASED_QUESTION);
-        part.at("/answer/conversation")
-                .forEach(exchange -> replace(
-                        exchange,
-                        "interviewer",
-                        standIn(exchange.path("interviewer").asText())));
-        part.path("findings").forEach(finding -> replace(finding, "why", ""));
-    }
-
-    /// Keeps the marks by which an assessment knows a follow-up question, or one that was dodged would stop
-    /// counting.
-    private static String standIn(String line) {
-        return (line.contains(Answer.FOLLOW_UP) ? Answer.FOLLOW_UP : "") + ERASED + (line.endsWith("?") ? "?" : "");
+        return exercises.stream().anyMatch(id -> row.at() <= erased.getOrDefault(id, -1L));
     }
 
     private void redactStep(JsonNode step) {

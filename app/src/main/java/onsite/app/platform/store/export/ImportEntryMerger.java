@@ -105,7 +105,7 @@ public final class ImportEntryMerger {
         List<EntryRow> ours = here.getOrDefault(row.key(), List.of());
         List<EntryRow> same =
                 ours.stream().filter(each -> each.at() == row.at()).toList();
-        // Of a transcript or a reading, only the latest row stays.
+        // Of a transcript or a debrief, only the latest row stays.
         boolean erased = JournalEntryKind.has(row.kind(), Trait.HOLDS_SPEECH)
                 && ours.stream().anyMatch(each -> each.at() > row.at());
         if (erased || same.stream().anyMatch(row::says)) {

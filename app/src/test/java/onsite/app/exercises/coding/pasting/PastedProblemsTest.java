@@ -283,7 +283,6 @@ class PastedProblemsTest {
         assertThat(user.page(round).text()).contains("consecutive nights", "Every price is at least 1.");
         CLOCK.pass(Duration.ofMinutes(6));
         user.send(round + "/end", Map.of());
-        user.api().form(round + "/predict", Map.of("guess", "yes"));
 
         user.send(address + "/delete", Map.of());
         assertThat(user.lists(address)).isFalse();

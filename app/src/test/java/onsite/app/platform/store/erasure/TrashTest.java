@@ -64,12 +64,9 @@ class TrashTest {
     private static final Set<String> ERASED_WITH_THEIR_OWNER = Set.of(
             "correction",
             "transcript",
-            "reading",
-            "advice",
-            "coaching",
-            "self-review",
-            "round-result",
-            "round-advice",
+            "debrief",
+            "coach",
+            "measurement",
             "loop-decision",
             "session-score",
             "lines",
@@ -95,7 +92,7 @@ class TrashTest {
 
     private static List<String> rows(Store store) {
         return store.list(
-                "select kind || id || at from entries where person = 1 and kind in ('session', 'done', 'reading',"
+                "select kind || id || at from entries where person = 1 and kind in ('session', 'done', 'debrief',"
                         + " 'application', 'negotiation', 'shift', 'lines') union all select id from submissions"
                         + " where person = 1 union all select place || at from drafts where person = 1",
                 (row, _) -> row.getString(1));
@@ -275,7 +272,7 @@ class TrashTest {
                     Connection connection = SqliteBackend.connect(backup, true)) {
                 assertThat(copy.store().journal().history().standings())
                         .isEqualTo(journal.history().standings());
-                assertThat(SchemaVersion.version(connection)).contains(format == 200 ? Migrations.NEWEST : "223");
+                assertThat(SchemaVersion.version(connection)).contains(Migrations.NEWEST);
             }
         }
     }

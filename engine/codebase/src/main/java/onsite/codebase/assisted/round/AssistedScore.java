@@ -11,7 +11,7 @@ import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import onsite.coach.memory.Rating;
-import onsite.coach.mock.Scorecard;
+import onsite.coach.session.Points;
 import onsite.coach.session.ScoreRow;
 import onsite.coach.session.SessionResult;
 import onsite.codebase.assisted.AssistedExercise;
@@ -192,7 +192,7 @@ public record AssistedScore(AssistedRound round, HiddenTestReplay replay, List<P
 
     public int points() {
         List<ScoreRow> rows = rows();
-        return Scorecard.MOST * sum(rows, ScoreRow::points) / sum(rows, ScoreRow::most);
+        return Points.MOST * sum(rows, ScoreRow::points) / sum(rows, ScoreRow::most);
     }
 
     private static int sum(List<ScoreRow> rows, ToIntFunction<ScoreRow> column) {
@@ -202,11 +202,11 @@ public record AssistedScore(AssistedRound round, HiddenTestReplay replay, List<P
     /// Explains what the score rows don't: scaling, and why the vote is lower than the points suggest.
     public String why() {
         List<ScoreRow> rows = rows();
-        String scaled = vote().isEmpty() || sum(rows, ScoreRow::most) == Scorecard.MOST
+        String scaled = vote().isEmpty() || sum(rows, ScoreRow::most) == Points.MOST
                 ? ""
                 : "You earned %s of %s points, scaled to %s. "
-                        .formatted(sum(rows, ScoreRow::points), sum(rows, ScoreRow::most), Scorecard.MOST);
-        return (scaled + (withheld().isEmpty() ? Scorecard.withheld(points(), lacks()) : withheld())).strip();
+                        .formatted(sum(rows, ScoreRow::points), sum(rows, ScoreRow::most), Points.MOST);
+        return (scaled + (withheld().isEmpty() ? Points.withheld(points(), lacks()) : withheld())).strip();
     }
 
     /// The hiring vote. Empty if the candidate left early without changing anything.
@@ -215,7 +215,7 @@ public record AssistedScore(AssistedRound round, HiddenTestReplay replay, List<P
                 && took().toMinutes() < exercise().about().minutes() / 3) {
             return Optional.empty();
         }
-        Grade earned = Scorecard.vote(points(), lacks().isEmpty());
+        Grade earned = Points.vote(points(), lacks().isEmpty());
         return Optional.of(withheld().isEmpty() ? earned : Grade.NO);
     }
 
@@ -260,7 +260,7 @@ public record AssistedScore(AssistedRound round, HiddenTestReplay replay, List<P
 
     /// The reason for voting no despite enough points; empty if there is none.
     private String withheld() {
-        if (Scorecard.vote(points(), false) != Grade.YES) {
+        if (Points.vote(points(), false) != Grade.YES) {
             return "";
         }
         if (!with(Outcome.MISSED).isEmpty()) {

@@ -1,2 +1,0 @@
-@param onsite.rubrics.Quotes.Passage passage
-<blockquote>${passage.before()}<mark>${passage.quote()}</mark>${passage.after()}</blockquote>

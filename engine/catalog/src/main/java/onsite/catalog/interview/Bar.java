@@ -1,0 +1,32 @@
+package onsite.catalog.interview;
+
+import onsite.exercise.KebabCaseEnum;
+import onsite.exercise.interview.RoundType;
+
+/// A text in `interview/bars` that says what a yes is in one kind of round.
+public enum Bar implements KebabCaseEnum {
+    CODING,
+    DESIGN,
+    OBJECT_DESIGN,
+    BEHAVIORAL,
+    PROJECT,
+    DEBUGGING,
+    PRACTICAL,
+    CODE_REVIEW,
+    INCIDENT,
+    KNOWLEDGE;
+
+    /// @param isQuestion whether the exercise is answered in words alone
+    public static Bar of(RoundType type, boolean isQuestion) {
+        return switch (type) {
+            case CODING -> CODING;
+            case DESIGN -> DESIGN;
+            case OBJECT_DESIGN -> isQuestion ? KNOWLEDGE : OBJECT_DESIGN;
+            case BEHAVIORAL, CROSS_FUNCTIONAL -> BEHAVIORAL;
+            case PROJECT -> PROJECT;
+            case DEBUGGING -> DEBUGGING;
+            case CODE_REVIEW -> CODE_REVIEW;
+            case DOMAIN, INTEGRATION, ASSISTED, LEVELS -> isQuestion ? KNOWLEDGE : PRACTICAL;
+        };
+    }
+}
