@@ -26,6 +26,7 @@ import onsite.app.platform.store.SessionId;
 import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.app.platform.web.RequestGuard;
+import onsite.coach.session.Points;
 import onsite.coach.session.TimedEvent;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.ExerciseInfo;
@@ -163,14 +164,20 @@ record DesignSessionType(
                 .orElse(session.state().interview().minutes());
     }
 
-    private static String summary(DesignSession over) {
-        return over.isRepair() ? "A repair" : "The debrief";
+    private static String summary(Session<?, DesignSession> over) {
+        if (over.state().isRepair()) {
+            return "A repair";
+        }
+        return over.storedScore()
+                .filter(score -> score.measured().isEmpty() && score.points() > 0)
+                .map(score -> score.points() + " of " + Points.MOST)
+                .orElse("The debrief");
     }
 
     @Override
     public Optional<StartPage<DesignSession>> startPage() {
         return Optional.of(
-                new StartPage<>("exercises/systemdesign/start", over -> summary(over.state()), this::startView));
+                new StartPage<>("exercises/systemdesign/start", DesignSessionType::summary, this::startView));
     }
 
     private DesignStartView startView(UserContext user, SessionStartView<DesignSession> start) {

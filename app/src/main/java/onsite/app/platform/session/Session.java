@@ -2,6 +2,7 @@ package onsite.app.platform.session;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.app.platform.store.SubmissionId;
 import onsite.coach.session.SessionScore;
@@ -27,6 +28,11 @@ public record Session<V, S extends SessionState>(
     /// The points and lines that it got when it ended.
     public SessionScore score() {
         return store.score(this);
+    }
+
+    /// Like [#score], but empty instead of computing one.
+    public Optional<SessionScore> storedScore() {
+        return store.storedScore(this);
     }
 
     public Instant began() {

@@ -206,13 +206,15 @@ public record SessionStore<V, S extends SessionState>(
 
     /// The stored score. A session that has none gets it here, once.
     SessionScore score(Session<V, S> session) {
-        List<SessionScore> stored =
-                journal.results(RoundEntries.SESSION_SCORE).all(session.id().text());
-        if (!stored.isEmpty()) {
-            return stored.getFirst();
-        }
-        SessionScore score = format.score().apply(session.state());
-        return session.state().isMeasured() ? keep(session.id(), score) : score;
+        return storedScore(session).orElseGet(() -> {
+            SessionScore score = format.score().apply(session.state());
+            return session.state().isMeasured() ? keep(session.id(), score) : score;
+        });
+    }
+
+    Optional<SessionScore> storedScore(Session<V, S> session) {
+        return journal.results(RoundEntries.SESSION_SCORE).all(session.id().text()).stream()
+                .findFirst();
     }
 
     /// Stores the score of each finished session that has none, and any missing lines.
