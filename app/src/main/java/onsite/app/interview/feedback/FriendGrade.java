@@ -43,6 +43,7 @@ public record FriendGrade(AppContext app, UserContext user) {
                         app.now());
             }
         });
+        user.practice().rateRound(subject.key());
     }
 
     /// So that Markdown shows it as it was typed.

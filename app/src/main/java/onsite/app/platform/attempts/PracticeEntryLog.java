@@ -54,12 +54,9 @@ public final class PracticeEntryLog {
         });
     }
 
-    /// Adds the attempts whose causes have no rating yet.
-    public void addUnrated(List<PracticeEntry> all) {
-        add(all.stream()
-                .filter(each ->
-                        judged(each.cause()).flatMap(PracticeEntry::rating).isEmpty())
-                .toList());
+    /// Adds the attempts whose causes have none yet.
+    public void addUnknown(List<PracticeEntry> all) {
+        add(all.stream().filter(each -> judged(each.cause()).isEmpty()).toList());
     }
 
     public void add(PracticeEntry one) {

@@ -69,7 +69,7 @@ public final class PracticeHistory {
 
     private List<Long> judgements = List.of();
     private long zoneNotedFor;
-    private List<?> seen = List.of();
+    private List<RoundState> seen = List.of();
 
     /// @param rounds past mock rounds, whose questions count as practice too
     /// @param zone the candidate's current time zone
@@ -186,20 +186,29 @@ public final class PracticeHistory {
             judgements = judged;
         }
         List<RoundState> past = rounds.all();
-        var debriefs = new DebriefStore(journal);
-        List<?> read = List.of(past, debriefs.all());
-        if (!read.equals(seen)) {
+        if (!past.equals(seen)) {
             new PracticeEntryLog(journal)
-                    .addUnrated(past.stream()
-                            .flatMap(round -> round.done(debriefs.friendsGrade(round.subject())).stream())
-                            .toList());
-            seen = read;
+                    .addUnknown(past.stream().flatMap(this::done).toList());
+            seen = past;
         }
         long practiced = new PracticeEntryLog(journal).newest();
         if (practiced != zoneNotedFor) {
             zoneNotedFor = practiced;
             journal.zones().note(zone, clock.instant());
         }
+    }
+
+    /// Schedules the review of a round's exercises by the grade that a friend just gave it.
+    public void rateRound(String subject) {
+        new PracticeEntryLog(journal)
+                .add(rounds.all().stream()
+                        .filter(round -> round.subject().equals(subject))
+                        .flatMap(this::done)
+                        .toList());
+    }
+
+    private Stream<PracticeEntry> done(RoundState round) {
+        return round.done(new DebriefStore(journal).friendsGrade(round.subject())).stream();
     }
 
     /// Looks up an exercise's state, ignoring other sites, and the mock rounds that no friend graded.

@@ -25,6 +25,7 @@ import onsite.app.platform.rounds.MockEvent;
 import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.MockRoundHistory;
 import onsite.app.platform.rounds.RoundPlan;
+import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.schedule.ApplicationStore;
 import onsite.app.platform.schedule.StoredInterviewTarget;
 import onsite.app.platform.store.Draft;
@@ -139,7 +140,9 @@ final class RandomPractice {
     /// Asks a question in a new round, or grades an earlier one.
     private void mock(Slug question) {
         if (!rounds.isEmpty() && random.nextBoolean()) {
-            Debriefs.byFriend(store.journal(), any(rounds), Grade.YES, "", now);
+            SessionId graded = any(rounds);
+            Debriefs.byFriend(store.journal(), graded, Grade.YES, "", now);
+            history.rateRound(RoundState.subject(graded.text()));
             return;
         }
         SessionId id = SessionId.next(random);
