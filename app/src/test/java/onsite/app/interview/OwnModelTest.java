@@ -219,10 +219,10 @@ class OwnModelTest {
         post("/stories/" + form.group(1), Map.of("title", "Stale prices", "action", "I gave prices a version."));
         String story = "/read/story/" + form.group(1);
 
-        assertThat(page(story)).contains("Send to tiny", "I gave prices a version");
+        assertThat(page(story)).contains("tiny, on this computer", "I gave prices a version");
         assertThat(chat.requests()).isEmpty();
         post("/setup/language-model/off", Map.of());
-        assertThat(page(story)).doesNotContain("Send to tiny");
+        assertThat(page(story)).doesNotContain("tiny, on this computer");
     }
 
     @Tag("long")
@@ -240,7 +240,7 @@ class OwnModelTest {
         }
 
         assertThat(page("/read/rehearsal/question:made-a-mistake:" + now.toEpochMilli()))
-                .contains("Send to tiny", "I broke the build.");
+                .contains("tiny, on this computer", "I broke the build.");
         assertThat(chat.requests()).isEmpty();
     }
 
