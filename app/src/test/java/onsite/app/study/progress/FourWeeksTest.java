@@ -196,7 +196,7 @@ class FourWeeksTest {
     }
 
     private static String assertYes(String debrief) {
-        assertThat(debrief).containsPattern("of 20: (Yes|Strong yes)");
+        assertThat(debrief).contains("it counts as a yes, for the code alone");
         return debrief;
     }
 
