@@ -13,7 +13,7 @@
           <div class="row"><button>${failed ? "Try again" : "Send it to " + view.server().get().model()}</button></div>
         @else
           <p id="consent">
-            Onsite can send this to ${view.destination()}: what you said, your code or drawing, and what it measured. If you say yes for good, it does that after every
+            Onsite can send this to ${view.destination()}: what you said, your code or drawing, and what it measured. If you choose “from now on”, it does that after every
             round. It then also sends your earlier debriefs, and the company and date of your next interview.
           </p>
           <div class="row">
