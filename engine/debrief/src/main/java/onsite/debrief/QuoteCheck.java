@@ -21,12 +21,18 @@ public record QuoteCheck(Timeline timeline) {
 
     private static final String CODE = "(?ms:^\\h*+(?<fence>```|~~~).*?(?:^\\h*+\\k<fence>|\\z))|`[^`\\n]*`";
 
+    private static final String DOUBLE = "(?:(?<![\\p{L}\\p{N}])\"|“)(?<double>[^\"“”\\n]{1,2000})[\"”]";
+
+    /// An apostrophe inside a word doesn't end it.
+    private static final String SINGLE =
+            "(?<![\\p{L}\\p{N}])['‘]" + "(?<single>(?:[^'‘’\"“”`\\[\\n]++|(?<=\\p{L})['’](?=\\p{L})){1,100}+)['’]";
+
     /// In order: code, a block quote with a number, anything in quotation marks, and a number by itself. A number
     /// after any other quotation mark gets no link, because that would make an unchecked quote look checked.
     private static final Pattern TOKEN = Pattern.compile(CODE
             + "|(?m:^>\\h*+(?<block>[^\"“\\n\\[]{1,2000}?)" + NUMBER.formatted("blockLine") + "\\.?\\h*$)"
             + "|(?<said>(?i:\\byou (?:said|wrote|answered|replied|claimed|told \\w+))[:,]?\\h[*_]{0,2})?"
-            + "(?:(?<![\\p{L}\\p{N}])\"|“)(?<quote>[^\"“”\\n]{1,2000})[\"”](?<after>[*_.,]{0,3})"
+            + "(?:" + DOUBLE + "|" + SINGLE + ")(?<after>[*_.,]{0,3})"
             + "(?:" + NUMBER.formatted("line") + ")?"
             + "|(?<=\\h)(?<![\"”’'][*_.,]{0,3}\\h)\\[(?<alone>\\d{1,5})](?!\\()");
 
@@ -66,7 +72,7 @@ public record QuoteCheck(Timeline timeline) {
         if (found.group("line") != null || found.group("said") != null) {
             return Objects.requireNonNullElse(found.group("said"), "")
                     + quote(
-                            found.group("quote"),
+                            Objects.requireNonNullElse(found.group("double"), found.group("single")),
                             found.group("after"),
                             found.group("line") == null ? 0 : Integer.parseInt(found.group("line")));
         }

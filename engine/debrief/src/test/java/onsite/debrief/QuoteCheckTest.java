@@ -18,6 +18,8 @@ class QuoteCheckTest {
             strings = {
                 "\"two loops\" [2]",
                 "“two loops” [2]",
+                "'two loops' [2]",
+                "‘two loops’ [2]",
                 "\"two loops\" [line 2]",
                 "\"two loops\" ([2])",
                 "\"two loops\" [5]",
@@ -32,6 +34,9 @@ class QuoteCheckTest {
             strings = {
                 "\"I love purple\" [2]",
                 "You said \"I love purple\".",
+                "You said 'I love purple'.",
+                "It's odd that you wrote ‘I don’t love purple’ there.",
+                "'I'd love purple' [2]",
                 "> I love purple [2]",
                 "\"I can see the bug\" [5]",
                 "\"two loops … every pair\" [2]",
@@ -66,6 +71,7 @@ class QuoteCheckTest {
                 "```python\nprint(\"made up\" [2], [1], f[0](x))\n```",
                 "~~~\nprint(\"made up\" [2])\n~~~",
                 "Say \"I'd use a map\" next time.",
+                "Say 'I'd use a map' next time, as the users' needs haven't changed.",
                 "Line [99] doesn't exist.",
                 "See [the docs](https://example.com)."
             })
