@@ -31,8 +31,8 @@ public final class QuestionAnswers {
                     + Rubrics.principle(question.theme(), content.questions().theme(question)) + ".");
         }
         if (!Story.isAskedFor(question) && Bar.of(question.round(), true) == Bar.BEHAVIORAL) {
-            text.add(
-                    "This question asks for an opinion or a motive, not for a story. The bar's demands on a story don't apply: a yes is a direct, honest answer with specific reasons.");
+            text.add("This question asks what they think or want, not for a story. So ignore what the bar says about"
+                    + " stories. A direct, honest answer with specific reasons is a yes.");
         }
         if (!question.touches().isEmpty()) {
             text.add("A strong answer usually covers this, though not every good one does: "
