@@ -67,7 +67,6 @@ import onsite.app.platform.completion.LibraryRoutes;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.Feature;
 import onsite.app.platform.context.PerPersonCache;
-import onsite.app.platform.context.UserContext;
 import onsite.app.platform.editor.DraftCheckRoutes;
 import onsite.app.platform.editor.FormDraftRoutes;
 import onsite.app.platform.modelclient.BackgroundRequests;
@@ -77,7 +76,6 @@ import onsite.app.platform.monitoring.MonitoringRoutes;
 import onsite.app.platform.practice.PracticeHistory;
 import onsite.app.platform.roundformats.RoundFormats;
 import onsite.app.platform.rounds.FirstSight;
-import onsite.app.platform.rounds.RoundEntries;
 import onsite.app.platform.schedule.StoredInterviewTarget;
 import onsite.app.platform.search.ExerciseSearch;
 import onsite.app.platform.setup.BackupPages;
@@ -85,7 +83,6 @@ import onsite.app.platform.setup.ExportPages;
 import onsite.app.platform.setup.SandboxPages;
 import onsite.app.platform.setup.SetupPages;
 import onsite.app.platform.store.DataFolder;
-import onsite.app.platform.store.Journal;
 import onsite.app.platform.store.PersonId;
 import onsite.app.platform.store.SingleEntryCache;
 import onsite.app.platform.store.Store;
@@ -206,11 +203,10 @@ record RouteTableFactory(
                 ZoneId.systemDefault(),
                 random);
         MockContext mocks = mocksOf.apply(app);
-        var drills = new DrillPages(app, shops);
         var table = new RouteTable(
-                routes(app, mocks, debriefsOf.apply(app), drills, readiness, plans, lists),
+                routes(app, mocks, debriefsOf.apply(app), readiness, plans, lists),
                 (request, problem) -> app.show(request, "platform/web/error", problem.title(), Section.NONE, problem));
-        return new Site(table, person -> keepResults(mocks, drills, person));
+        return new Site(table, person -> new RoundKeeper(mocks, person).keepAll());
     }
 
     private RoundDebriefs debriefs(MockContext mocks, BackgroundRequests jobs) {
@@ -229,23 +225,11 @@ record RouteTableFactory(
         return new RoundDebriefs(rounds, new ModelFeedback(new FeedbackService(app, sources), jobs));
     }
 
-    private void keepResults(MockContext mocks, DrillPages drills, PersonId person) {
-        Journal journal = store.journal(person);
-
-        if (RoundEntries.hasUnscoredSessions(journal)) {
-            UserContext user = mocks.app().user(person);
-            context.features().forEach(feature -> feature.keepScores(mocks.app(), user));
-            drills.keepScores(user);
-        }
-        new RoundKeeper(mocks, person).keepAll();
-    }
-
     /// Every route of the server. Each feature adds those of its exercises.
     private List<Routes> routes(
             AppContext app,
             MockContext mocks,
             RoundDebriefs debriefs,
-            DrillPages drills,
             PerPersonCache<InterviewLoopReadiness> readiness,
             PerPersonCache<StudyPlanService> plans,
             PerPersonCache<TodaysList> lists) {
@@ -310,7 +294,7 @@ record RouteTableFactory(
                 new RemoteCommandRoutes(app, context, home),
                 new SharedRoundPages(mocks, network),
                 new SpeakingPages(app, recordings),
-                drills,
+                new DrillPages(app, shops),
                 new CapacityPages(app, shops)));
         context.features().forEach(feature -> routes.add(feature.pages(app)));
         return routes;

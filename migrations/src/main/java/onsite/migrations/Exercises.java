@@ -3,6 +3,8 @@ package onsite.migrations;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import onsite.coach.session.SessionScore;
+import onsite.coach.session.TimedEvent;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Problem;
 import onsite.exercise.Slug;
@@ -50,6 +52,13 @@ public interface Exercises {
     }
 
     default Optional<DesignInterview> design(Slug slug) {
+        return Optional.empty();
+    }
+
+    /// Empty unless the events are those of a finished session of this exercise.
+    ///
+    /// @param events as JSON, in format 234
+    default Optional<SessionScore> score(ExerciseId id, List<TimedEvent<String>> events) {
         return Optional.empty();
     }
 

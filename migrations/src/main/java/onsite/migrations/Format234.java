@@ -10,6 +10,7 @@ import onsite.migrations.records.Judgements;
 import onsite.migrations.records.MockEvents;
 import onsite.migrations.records.PayRecords;
 import onsite.migrations.records.SessionEvents;
+import onsite.migrations.records.SessionScores;
 import onsite.migrations.records.SmallRecords;
 import onsite.migrations.rounds.RoundConversion;
 import org.flywaydb.core.api.MigrationVersion;
@@ -58,6 +59,7 @@ record Format234(Exercises exercises) implements JavaMigration {
             SmallRecords.convert(journal);
             PayRecords.convert(journal);
             SessionEvents.convert(journal);
+            new SessionScores(journal, exercises).store();
             new DesignConversion(journal, exercises).run(); // it reads the rounds' old events
             new RoundConversion(journal, exercises).run();
             Debrief.storeOtherReadings(journal);

@@ -3,13 +3,13 @@ package onsite.app.upgrades;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
-import java.util.List;
-import onsite.app.ApiClient;
+import java.util.Map;
 import onsite.app.RecordedVersion;
-import onsite.app.Server;
 import onsite.app.platform.rounds.DebriefStore;
 import onsite.app.platform.rounds.KeptMeasurement;
+import onsite.app.platform.rounds.RoundEntries;
 import onsite.app.platform.store.Store;
+import onsite.coach.session.ScoreRow;
 import onsite.debrief.Ceiling;
 import onsite.debrief.Debrief;
 import onsite.debrief.Fact;
@@ -17,7 +17,6 @@ import onsite.debrief.Habit;
 import onsite.debrief.Measured;
 import onsite.debrief.Reader;
 import onsite.exercise.interview.Grade;
-import org.jsoup.Jsoup;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -142,18 +141,11 @@ class ConvertedDebriefsTest {
     }
 
     @Test
-    void aReviewOfFormat226KeepsItsRowsBesideItsTotal(@TempDir Path temp) throws Exception {
-        var recorded = new RecordedVersion(226);
-        Path content = recorded.exercises(temp);
-        Path home = recorded.open(RecordedVersion.Source.FOLDER, temp, content);
-        try (Server server = Server.start(RecordedVersion.surroundings(home, content), 0)) {
-            for (String round : List.of("m5wqzm9qjhag8wgmhhhq4xsg3a", "tpvfw702rc4b1y1tshq52n05mv")) {
-                String page = KeptFactsTest.page(new ApiClient(server), "/interview/session/" + round);
-
-                assertThat(Jsoup.parse(page).select("#facts dt").eachText())
-                        .startsWith("Points")
-                        .hasSizeGreaterThan(3);
-            }
-        }
+    void theRowsOfAReviewNameTheirExercises() {
+        assertThat(store.journal().entries(RoundEntries.SESSION_SCORE).rows("", Map.of()).stream()
+                        .flatMap(row -> row.body().orElseThrow().rows().stream())
+                        .map(ScoreRow::name))
+                .contains("Single Number")
+                .noneMatch(name -> name.matches("(problem|kata):.*"));
     }
 }

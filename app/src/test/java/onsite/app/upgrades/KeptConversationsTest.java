@@ -27,11 +27,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Old conversations read exactly as they did, and count the same toward readiness. Since format 232, their debriefs
-/// also show the same advice and points. [KeptFactsTest] checks their votes.
+/// Old conversations read exactly as they did, and count the same toward readiness. Their debriefs show the same
+/// advice and points as in the last release. [KeptFactsTest] checks their votes.
 ///
 /// The record has two moments: a morning when rounds are still running, and the next one, when they have expired and
 /// the tutor is back.
@@ -60,22 +59,34 @@ class KeptConversationsTest {
     }
 
     @Tag("long")
-    @ParameterizedTest(name = "format {0}: {1}")
-    @CsvSource({"227, EXPORT", "227, NEW_EXPORT", "232, EXPORT", "232, NEW_EXPORT"})
-    void roundsAndReadinessSurviveAnExport(int format, Source source) throws Exception {
-        assertUnchanged(new RecordedVersion(format), source);
+    @ParameterizedTest(name = "format {0}")
+    @ValueSource(ints = {40, 200, 223, 226})
+    void earlierRoundsAndReadinessDontChange(int format) throws Exception {
+        assertUnchanged(new RecordedVersion(format), Source.FOLDER);
+    }
+
+    @Tag("long")
+    @ParameterizedTest(name = "format {0}")
+    @ValueSource(ints = {40, 200, 223, 226, 227, 232})
+    void roundsAndReadinessSurviveAnImport(int format) throws Exception {
+        assertUnchanged(new RecordedVersion(format), Source.EXPORT);
+    }
+
+    @Tag("long")
+    @ParameterizedTest(name = "format {0}")
+    @ValueSource(ints = {40, 200, 223, 226, 227, 232})
+    void roundsAndReadinessSurviveANewExport(int format) throws Exception {
+        assertUnchanged(new RecordedVersion(format), Source.NEW_EXPORT);
     }
 
     private void assertUnchanged(RecordedVersion recorded, Source source) throws Exception {
         Path content = recorded.exercises(temp);
         Path home = recorded.open(source, temp, content);
         Map<String, JsonNode> records = new LinkedHashMap<>();
-        for (String file : recorded.format() < 232
-                ? List.of("transcripts.json")
-                : List.of("transcripts.json", "advice.json", "points.json")) {
+        for (String file : List.of("transcripts.json", "advice.json", "points.json")) {
             records.put(file, recorded.json(file));
         }
-        assertThat(recorded.json("transcripts.json")).hasSize(2).noneMatch(JsonNode::isEmpty);
+        assertThat(recorded.json("readiness.json")).hasSize(2);
         assertThat(records.values())
                 .allSatisfy(each -> assertThat(
                                 each.path(RecordedVersion.MORNING.instant().toString()))
@@ -108,7 +119,8 @@ class KeptConversationsTest {
                                 file.getKey(),
                                 page.getKey(),
                                 requireNonNull(pages.get(page.getKey())),
-                                before);
+                                before,
+                                recorded.format());
                     }
                 }
                 Map<String, String> before = new HashMap<>();
@@ -126,7 +138,13 @@ class KeptConversationsTest {
     }
 
     private static void check(
-            SoftAssertions softly, ApiClient api, String file, String address, String html, List<String> before)
+            SoftAssertions softly,
+            ApiClient api,
+            String file,
+            String address,
+            String html,
+            List<String> before,
+            int format)
             throws Exception {
         String what = file + ": " + address;
         switch (file) {
@@ -140,7 +158,7 @@ class KeptConversationsTest {
                         hasMoved ? KeptFactsTest.page(api, requireNonNull(link).attr("href")) : html,
                         before);
             }
-            case "points.json" -> RecordedDebrief.checkPoints(softly, what, html, before);
+            case "points.json" -> RecordedDebrief.checkPoints(softly, what, html, before, format);
             default -> {
                 if (address.startsWith("/read/")) {
                     RecordedTranscript.checkFollowUps(softly, what, html, before);

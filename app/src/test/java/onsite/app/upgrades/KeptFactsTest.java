@@ -183,9 +183,8 @@ class KeptFactsTest {
         Element link = page.selectFirst("a[href^=/read/shift/]");
         String debrief = isOfRound || link == null ? text : textOfAllPages(api, link.attr("href"));
         return debrief.contains(fact.replace("Read by a friend", "Graded by a friend")
-                .replace("Read by your chat", "Written by a chat")
-                .replace("Read by your assistant", "Written by an assistant app")
-                .replace("Read by", "Written by"));
+                .replace("Read by your chat", "Read by a chat")
+                .replace("Read by your assistant", "Read by an assistant app"));
     }
 
     /// Evidence used to be text in other fields of a judgement, and now has its own.

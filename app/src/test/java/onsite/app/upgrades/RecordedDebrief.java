@@ -21,7 +21,7 @@ final class RecordedDebrief {
     private static final String WITHHELD = "(withheld until the follow-up questions)";
 
     private static final Pattern VOTE = Pattern.compile(
-            "(?:(\\d+ of 20|\\d+%)[:,] )?((?:Strong yes|Strong no|Yes|No)(?:, for [\\w -]+)?|Not enough to tell|Not graded yet|Practice)\\.?");
+            "(?:(\\d+ of 20|\\d+%)[:,] )?((?:Strong yes|Strong no|Yes|No)(?:, for [\\w -]+)?|Not enough to tell|[Nn]ot graded yet|Practice)\\.?");
     private static final Pattern STANDING = Pattern.compile("(?:That's|.* counts as) a (.*)\\.");
     private static final Pattern ROW =
             Pattern.compile("(?!You |Question \\d )[^.]+ (\\d+ of \\d+|\\d+%|\\d+:\\d\\d) \\S.*");
@@ -29,7 +29,7 @@ final class RecordedDebrief {
     /// Sentences of a headline that summed up the grade of the words, or the step that the reading waited for.
     private static final Pattern ABOUT_THE_READING = Pattern.compile(
             "What you said holds up|Your interviewer voted yes|You didn't answer every follow-up question"
-                    + "|Your answers (raised a red flag|fell short)|Your (latest )?answers still need feedback|No grade"
+                    + "|Not graded yet|Your answers? (raised a red flag|fell short)|Your (latest )?answers still need feedback|No grade"
                     + "|One of your answers tries to dictate its grade|The interviewer has more questions"
                     + "|Confirm that these were your words");
 
@@ -39,6 +39,9 @@ final class RecordedDebrief {
                     + "|Nothing in this round needs fixing|There isn't enough here to give you advice on"
                     + "|What you covered, and what a strong yes needs|Your answers to the follow-up questions"
                     + "|This tries to dictate your grade|" + Pattern.quote(WITHHELD));
+
+    /// The last release quoted these under an earlier hint by mistake. The transcript has them at their own time.
+    private static final Pattern MISPLACED = Pattern.compile("Interviewer That passes\\. Let's move on to ");
 
     private RecordedDebrief() {}
 
@@ -55,19 +58,24 @@ final class RecordedDebrief {
     static void checkAdvice(SoftAssertions softly, String what, String html, List<String> recorded) {
         Document page = Jsoup.parse(html);
         if (!isOfRound(page) && page.getElementById("debrief-text") == null) {
-            softly.assertThat(advice(html)).as(what).containsExactlyElementsOf(recorded);
+            softly.assertThat(advice(html))
+                    .as(what)
+                    .containsExactlyElementsOf(recorded.stream()
+                            .filter(line -> !line.startsWith("Get feedback "))
+                            .toList());
             return;
         }
         String shown = bare(RecordedTranscript.words(List.copyOf(page.select("#debrief-text, #then-and-now"))));
         softly.assertThat(recorded.stream()
                         .filter(line -> !AROUND_THE_ADVICE.matcher(line).lookingAt())
+                        .filter(line -> !MISPLACED.matcher(line).lookingAt())
                         .filter(line -> !shown.contains(bare(line))))
                 .as(what)
                 .isEmpty();
     }
 
     /// The vote and the total must be the same, the rows in the same order, and every other sentence on the page.
-    static void checkPoints(SoftAssertions softly, String what, String html, List<String> recorded) {
+    static void checkPoints(SoftAssertions softly, String what, String html, List<String> recorded, int format) {
         Document page = Jsoup.parse(html);
         if (!isOfRound(page)) {
             softly.assertThat(points(html)).as(what).containsExactlyElementsOf(recorded);
@@ -77,7 +85,11 @@ final class RecordedDebrief {
         List<String> rows = new ArrayList<>();
         for (String line : recorded) {
             if (isVote(line)) {
-                softly.assertThat(vote(page, line)).as(what).isEqualTo(line.replaceFirst("\\.$", ""));
+                // Before format 227, most rounds had no reader. Now the page says so, beside the same vote.
+                String vote = line.replaceFirst("\\.$", "");
+                softly.assertThat(vote(page, line))
+                        .as(what)
+                        .isIn(vote, format < 227 ? vote + ", for the code alone" : vote);
             } else if (ROW.matcher(line).matches()) {
                 rows.add(line.replace(" No points 0 of", " 0 of"));
             } else {

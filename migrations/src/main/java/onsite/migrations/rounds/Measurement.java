@@ -153,7 +153,12 @@ final class Measurement {
                 rows(item).forEach(row -> facts.add(new Fact(row.name(), row.value(), row.measured())));
             }
         }
-
+        boolean isMeasured =
+                !result.scores().isEmpty() && !round.isMostlyTalk() && !(round.takesReader() && round.asksForWords());
+        if (isMeasured && !round.grades().isEmpty()) {
+            String vote = RoundScore.vote(round.grades().values()).label();
+            facts.add(new Fact("Interviewer", vote, "Their grade doesn't change the points."));
+        }
         return facts;
     }
 

@@ -16,6 +16,7 @@ import onsite.app.platform.roundformats.Room;
 import onsite.app.platform.roundformats.RoundFormat;
 import onsite.app.platform.roundformats.RoundLength;
 import onsite.app.platform.rounds.RoundRule;
+import onsite.app.platform.session.SessionStore;
 import onsite.app.platform.session.SessionType;
 import onsite.app.platform.submissions.SharedProgramRunner;
 import onsite.catalog.Diagnostics;
@@ -116,5 +117,10 @@ public final class AssistedType implements ExerciseType<AssistedExercise> {
     @Override
     public Optional<SessionType<?, ?>> session(AppContext app, Function<Slug, AssistedExercise> exercises) {
         return Optional.of(new AssistedSessionType(app, exercises));
+    }
+
+    @Override
+    public Optional<SessionStore.Format<?, ?>> sessionFormat(AssistedExercise exercise) {
+        return Optional.of(AssistedActions.format(exercise));
     }
 }

@@ -27,6 +27,8 @@ import onsite.app.platform.store.Journal;
 import onsite.app.platform.submissions.SharedProgramRunner;
 import onsite.app.platform.web.Routes;
 import onsite.catalog.snapshot.LoadedContent;
+import onsite.coach.session.SessionScore;
+import onsite.coach.session.TimedEvent;
 import onsite.codebase.change.ChangeCatalog;
 import onsite.codebase.change.ChangeGrader;
 import onsite.codebase.change.ChangeRound;
@@ -37,6 +39,7 @@ import onsite.exercise.ExerciseId;
 import onsite.exercise.ExerciseInfo;
 import onsite.exercise.ExerciseTeaser;
 import onsite.exercise.Grader;
+import onsite.exercise.Problem;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.RoundType;
 
@@ -128,8 +131,19 @@ public final class CodeReviewFeature implements Feature {
     }
 
     @Override
-    public void keepScores(AppContext app, UserContext user) {
-        runner(app).keepScores(user);
+    public Optional<SessionScore> score(ExerciseId exercise, List<TimedEvent<String>> events, LoadedContent content) {
+        return exercise.is(KIND)
+                ? CodeReviewSessionType.format(exercise, id -> name(id, content))
+                        .scoreOf(events)
+                : Optional.empty();
+    }
+
+    /// Of the problem or the kata that a reviewed program solves.
+    private String name(ExerciseId id, LoadedContent content) {
+        Optional<String> name = id.is(ExerciseId.PROBLEM)
+                ? content.catalog().problem(id).map(Problem::name)
+                : Optional.ofNullable(katas.of(content).get(id.slug())).map(Kata::name);
+        return name.orElse(id.slug().text());
     }
 
     @Override
@@ -156,7 +170,8 @@ public final class CodeReviewFeature implements Feature {
     }
 
     private SessionRunner<?, ?> runner(AppContext app) {
-        var reviews = new CodeReviewSessionType(app, () -> problems.of(app.content()), () -> katas.of(app.content()));
+        var reviews = new CodeReviewSessionType(
+                app, () -> problems.of(app.content()), () -> katas.of(app.content()), id -> name(id, app.content()));
         return new SessionRunner<>(app, KIND, reviews);
     }
 }

@@ -40,7 +40,10 @@ import onsite.exercise.Slug;
 
 /// Starts a code review round, and shows each program and the debrief.
 record CodeReviewSessionType(
-        AppContext app, Supplier<ReviewProgramPool> problems, Supplier<SortedMap<Slug, Kata>> katas)
+        AppContext app,
+        Supplier<ReviewProgramPool> problems,
+        Supplier<SortedMap<Slug, Kata>> katas,
+        Function<ExerciseId, String> names)
         implements SessionType<ReviewEvent, ReviewRound> {
 
     /// Programs from this many recent rounds are drawn last.
@@ -51,12 +54,16 @@ record CodeReviewSessionType(
 
     @Override
     public SessionStore.Format<ReviewEvent, ReviewRound> format(ExerciseInfo exercise) {
+        return format(exercise.id(), names);
+    }
+
+    /// @param names of the exercises that the programs solve
+    static SessionStore.Format<ReviewEvent, ReviewRound> format(ExerciseId id, Function<ExerciseId, String> names) {
         return new SessionStore.Format<>(
-                exercise.id(),
+                id,
                 ReviewEntries.KIND,
-                events -> ReviewRound.of(exercise.id().slug(), events)
-                        .filter(_ -> !exercise.equals(CodeReviewFeature.CHANGES)),
-                ReviewDebrief::scoreOf);
+                events -> ReviewRound.of(id.slug(), events).filter(_ -> !id.equals(CodeReviewFeature.CHANGES.id())),
+                round -> ReviewDebrief.scoreOf(round, names));
     }
 
     @Override

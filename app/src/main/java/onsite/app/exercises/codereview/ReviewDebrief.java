@@ -2,6 +2,7 @@ package onsite.app.exercises.codereview;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import onsite.app.platform.context.DebriefParts;
 import onsite.app.platform.practice.Recommendation;
 import onsite.app.platform.registry.ExerciseRegistry;
@@ -14,6 +15,7 @@ import onsite.coach.session.SessionScore;
 import onsite.codebase.review.ProgramReview;
 import onsite.codebase.review.ProgramReview.Outcome;
 import onsite.codebase.review.ReviewRound;
+import onsite.exercise.ExerciseId;
 import onsite.exercise.ExerciseInfo;
 import onsite.exercise.text.HumanFormat;
 
@@ -44,11 +46,9 @@ public record ReviewDebrief(
         List<Named> reviews = round.answered().stream()
                 .map(it -> new Named(all.name(it.program().exercise()), it))
                 .toList();
-        List<ScoreRow> rows =
-                score.rows().stream().map(row -> withName(row, reviews)).toList();
         var shared = DebriefView.of(
                 exercise.name(),
-                score.withRows(rows),
+                score,
                 List.of(new DebriefView.Link("Review five more", ExerciseRegistry.address(exercise.id()), "")));
         return new ReviewDebrief(shared, reviews, onward, next, Html.NONE, Optional.empty());
     }
@@ -59,32 +59,23 @@ public record ReviewDebrief(
                 withWords, reviews, onward, advised.map(DebriefParts::next).orElse(next), given, advised);
     }
 
-    /// Each row has its exercise's id in place of a name.
-    static SessionScore scoreOf(ReviewRound round) {
+    static SessionScore scoreOf(ReviewRound round, Function<ExerciseId, String> names) {
         SessionResult result = round.result();
         String total = round.mockRound().isEmpty()
                 ? round.good() + " of " + round.reviews().size() + " right"
                 : Points.words(result.points(), result.vote());
-        List<ScoreRow> rows = round.answered().stream().map(ReviewDebrief::row).toList();
+        List<ScoreRow> rows =
+                round.answered().stream().map(review -> row(review, names)).toList();
         return new SessionScore(result.points(), result.vote(), result.headline(), Optional.empty(), total, "", rows);
     }
 
-    private static ScoreRow withName(ScoreRow row, List<Named> reviews) {
-        String name = reviews.stream()
-                .filter(each -> each.review().program().exercise().text().equals(row.name()))
-                .map(Named::name)
-                .findFirst()
-                .orElse(row.name());
-        return new ScoreRow(name, row.points(), row.most(), row.value(), row.measured());
-    }
-
-    private static ScoreRow row(ProgramReview review) {
+    private static ScoreRow row(ProgramReview review, Function<ExerciseId, String> names) {
         Outcome outcome = review.outcome().orElseThrow();
         String repair = review.isRepaired()
                 ? "\nYour repair changed " + HumanFormat.count(review.changedLines(), "line") + "."
                 : "";
         return new ScoreRow(
-                review.program().exercise().text(),
+                names.apply(review.program().exercise()),
                 outcome.isGood() ? 1 : 0,
                 1,
                 outcome.word() + ", " + HumanFormat.clock(review.took()),

@@ -42,14 +42,18 @@ record DrillConversationType(AppContext app, Function<Slug, Drill> drills)
 
     @Override
     public SessionStore.Format<ShiftEvent, DrillConversation> format(ExerciseInfo exercise) {
+        return format(drills.apply(exercise.id().slug()));
+    }
+
+    static SessionStore.Format<ShiftEvent, DrillConversation> format(Drill drill) {
+        ExerciseId id = DrillType.id(drill);
         return new SessionStore.Format<>(
-                exercise.id(),
+                id,
                 ShiftEntries.KIND,
                 events -> events.getFirst().event() instanceof ShiftEvent.Begin begin
-                                && begin.exercise().equals(exercise.id().text())
+                                && begin.exercise().equals(id.text())
                                 && begin.talk().isPresent()
-                        ? Optional.of(
-                                new DrillConversation(drills.apply(exercise.id().slug()), events))
+                        ? Optional.of(new DrillConversation(drill, events))
                         : Optional.empty(),
                 DrillConversationDebrief::scoreOf);
     }

@@ -68,11 +68,6 @@ public final class DrillPages implements Routes {
         conversations = new SessionRunner<>(app, ExerciseRegistry.DRILL, type);
     }
 
-    /// Stores the score of each finished conversation that has none.
-    public void keepScores(UserContext user) {
-        conversations.keepScores(user);
-    }
-
     private DrillService drills(Context context) {
         return new DrillService(
                 app, app.user(context), shops, catalog.of(app.content()).drills());

@@ -13,6 +13,7 @@ import onsite.app.platform.roundformats.Room;
 import onsite.app.platform.roundformats.RoundFormat;
 import onsite.app.platform.roundformats.RoundLength;
 import onsite.app.platform.rounds.RoundRule;
+import onsite.app.platform.session.SessionStore;
 import onsite.app.platform.submissions.SharedProgramRunner;
 import onsite.catalog.snapshot.LoadedContent;
 import onsite.exercise.ExerciseId;
@@ -82,6 +83,11 @@ public final class DrillType implements ExerciseType<Drill> {
                 .room(room)
                 .rule(RoundRule.REPORTED)
                 .build());
+    }
+
+    @Override
+    public Optional<SessionStore.Format<?, ?>> sessionFormat(Drill drill) {
+        return Optional.of(DrillConversationType.format(drill));
     }
 
     @Override

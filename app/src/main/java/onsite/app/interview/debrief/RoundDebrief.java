@@ -14,13 +14,11 @@ import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.rounds.DebriefView;
 import onsite.app.platform.rounds.DebriefView.Link;
-import onsite.app.platform.rounds.RoundEntries;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.rounds.TimedStagesAttempt;
 import onsite.catalog.interview.Bar;
 import onsite.coach.mock.RoundResult;
-import onsite.coach.session.ScoreRow;
 import onsite.debrief.Debrief;
 import onsite.debrief.Fact;
 import onsite.debrief.Round;
@@ -137,7 +135,6 @@ public record RoundDebrief(MockUserContext mock, RoundState round, RoundResult r
             facts.add(new Fact("Result", "", String.join("\n", measured)));
         }
         facts.addAll(result.measured().facts());
-        facts.addAll(rowsScoredLater());
         for (RoundExerciseState item : round.items()) {
             if (round.isExtra(item)) {
                 String outcome = mock.sessions().accepted(item).isPresent() ? "Solved" : "Not finished";
@@ -145,23 +142,6 @@ public record RoundDebrief(MockUserContext mock, RoundState round, RoundResult r
             }
         }
         return facts;
-    }
-
-    /// Before format 227, an interview on its own page gave its round only a total.
-    private List<Fact> rowsScoredLater() {
-        String room = round.items().size() == 1 ? round.items().getFirst().room() : "";
-        List<Fact> rows = mock
-                .user()
-                .journal()
-                .results(RoundEntries.SESSION_SCORE)
-                .all(room.substring(room.lastIndexOf('/') + 1))
-                .stream()
-                .limit(1)
-                .flatMap(score -> score.rows().stream())
-                .map(ScoreRow::fact)
-                .toList();
-        List<String> known = result.measured().facts().stream().map(Fact::name).toList();
-        return rows.stream().map(Fact::name).anyMatch(known::contains) ? List.of() : rows;
     }
 
     /// Such as `Graded by a friend.`; empty unless a reader's grade counts.

@@ -100,7 +100,7 @@ public record FeedbackView(
         return Markdown.render(text);
     }
 
-    /// Who wrote it, and what that means for the grade; empty without a reader.
+    /// Who read it, and what that means for the grade; empty without a reader.
     public String author() {
         return debrief.flatMap(Debrief::reader).map(this::author).orElse("");
     }
@@ -109,11 +109,11 @@ public record FeedbackView(
         if (reader.delivery() == Reader.Delivery.FRIEND) {
             return "Graded by a friend.";
         }
-        String wrote = "Written by " + reader.words()
+        String read = "Read by " + reader.words()
                 + ". Onsite checked the quotes that have a line number, but it can't check opinions.";
         return reader.delivery() == Reader.Delivery.MCP
-                ? wrote + " The app also passed on your words, so make sure that they're yours."
-                : wrote;
+                ? read + " The app also passed on your words, so make sure that they're yours."
+                : read;
     }
 
     /// Why a model's grade doesn't count; empty if it does, or if it gave none.

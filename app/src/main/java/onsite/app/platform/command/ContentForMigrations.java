@@ -10,6 +10,8 @@ import onsite.app.platform.rounds.TimedStages;
 import onsite.app.platform.store.Store;
 import onsite.catalog.Diagnostics;
 import onsite.catalog.snapshot.LoadedContent;
+import onsite.coach.session.SessionScore;
+import onsite.coach.session.TimedEvent;
 import onsite.codebase.squash.BugSquash;
 import onsite.codebase.squash.SquashCatalog;
 import onsite.exercise.ExerciseId;
@@ -93,6 +95,13 @@ final class ContentForMigrations implements Exercises {
             designs = DesignInterviewCatalog.read(content().root());
         }
         return Optional.ofNullable(designs.interviews().get(slug));
+    }
+
+    @Override
+    public Optional<SessionScore> score(ExerciseId id, List<TimedEvent<String>> events) {
+        return context.features().stream()
+                .flatMap(feature -> feature.score(id, events, content()).stream())
+                .findFirst();
     }
 
     @Override

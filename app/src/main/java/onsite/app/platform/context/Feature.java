@@ -18,6 +18,8 @@ import onsite.app.platform.store.Journal;
 import onsite.app.platform.submissions.SharedProgramRunner;
 import onsite.app.platform.web.Routes;
 import onsite.catalog.snapshot.LoadedContent;
+import onsite.coach.session.SessionScore;
+import onsite.coach.session.TimedEvent;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.ExerciseInfo;
 import onsite.exercise.Grader;
@@ -87,8 +89,12 @@ public interface Feature {
         return List.of();
     }
 
-    /// Stores the score of each finished session that has none.
-    default void keepScores(AppContext app, UserContext user) {}
+    /// Empty unless the exercise is of this type, and the events are those of a finished session.
+    ///
+    /// @param events as they're stored
+    default Optional<SessionScore> score(ExerciseId exercise, List<TimedEvent<String>> events, LoadedContent content) {
+        return Optional.empty();
+    }
 
     /// Empty unless a round's exercise is of this type, and has its own editor or page.
     default Optional<Workspace> workspace(AppContext app, UserContext user, RoundState round, RoundExerciseState item) {

@@ -14,6 +14,7 @@ import onsite.app.platform.editor.EditorAdapter;
 import onsite.app.platform.registry.ContentCheckTask.Found;
 import onsite.app.platform.registry.PracticeMenuPlacement;
 import onsite.app.platform.roundformats.RoundFormat;
+import onsite.app.platform.session.SessionStore;
 import onsite.app.platform.session.SessionType;
 import onsite.app.platform.store.Journal;
 import onsite.app.platform.submissions.SharedProgramRunner;
@@ -97,6 +98,11 @@ public interface ExerciseType<E> {
     ///
     /// @param exercises finds an exercise that exists
     default Optional<SessionType<?, ?>> session(AppContext app, Function<Slug, E> exercises) {
+        return Optional.empty();
+    }
+
+    /// How its sessions are stored; empty unless their events alone decide their score.
+    default Optional<SessionStore.Format<?, ?>> sessionFormat(E exercise) {
         return Optional.empty();
     }
 

@@ -39,6 +39,8 @@ import onsite.app.platform.web.Routes;
 import onsite.catalog.Diagnostics;
 import onsite.catalog.TeaserReader;
 import onsite.catalog.snapshot.LoadedContent;
+import onsite.coach.session.SessionScore;
+import onsite.coach.session.TimedEvent;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.ExerciseInfo;
 import onsite.exercise.Grader;
@@ -115,9 +117,13 @@ public final class ExerciseTypeFeature<E> implements Feature {
     }
 
     @Override
-    public void keepScores(AppContext app, UserContext user) {
-        type.session(app, finder(app))
-                .ifPresent(session -> new SessionRunner<>(app, names.kind(), session).keepScores(user));
+    public Optional<SessionScore> score(ExerciseId id, List<TimedEvent<String>> events, LoadedContent content) {
+        if (!id.is(names.kind())) {
+            return Optional.empty();
+        }
+        return Optional.ofNullable(loaded.of(content).get(id.slug()))
+                .flatMap(type::sessionFormat)
+                .flatMap(format -> format.scoreOf(events));
     }
 
     @Override

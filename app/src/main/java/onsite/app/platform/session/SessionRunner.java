@@ -90,11 +90,6 @@ public record SessionRunner<V, S extends SessionState>(
                 .flatMap(type::workspace);
     }
 
-    /// Stores the score of each finished session that has none.
-    public void keepScores(UserContext user) {
-        user.exercises().all(kind).forEach(exercise -> sessions(user, exercise).keepScores());
-    }
-
     private ExerciseInfo exercise(Context request, UserContext user) {
         return user.exercises().named(kind, slug(request));
     }

@@ -38,7 +38,7 @@ public record SessionStore<V, S extends SessionState>(
     ///
     /// @param replay gets at least one event; empty if they're about another exercise
     /// @param score applies today's rules to a finished session
-    public record Format<V, S>(
+    public record Format<V, S extends SessionState>(
             ExerciseId exercise,
             JournalEntryKind<V> entries,
             Function<List<TimedEvent<V>>, Optional<S>> replay,
@@ -52,6 +52,16 @@ public record SessionStore<V, S extends SessionState>(
                 Function<List<TimedEvent<V>>, Optional<S>> replay,
                 Function<S, SessionScore> score) {
             this(exercise, entries, replay, score, (_, _, _) -> List.of(), Optional.empty());
+        }
+
+        /// Empty unless the session has finished.
+        ///
+        /// @param stored the bodies of its entries
+        public Optional<SessionScore> scoreOf(List<TimedEvent<String>> stored) {
+            List<TimedEvent<V>> events = stored.stream()
+                    .map(each -> new TimedEvent<>(entries.read(each.event()), each.at()))
+                    .toList();
+            return replay.apply(events).filter(SessionState::isMeasured).map(score);
         }
     }
 
@@ -215,20 +225,6 @@ public record SessionStore<V, S extends SessionState>(
     Optional<SessionScore> storedScore(Session<V, S> session) {
         return journal.results(RoundEntries.SESSION_SCORE).all(session.id().text()).stream()
                 .findFirst();
-    }
-
-    /// Stores the score of each finished session that has none, and any missing lines.
-    void keepScores() {
-        for (StoredSession<V> stored : log().latest(Integer.MAX_VALUE)) {
-            boolean lacksLines =
-                    format.narration().isPresent() && savedLines(stored.id()).equals(SavedLines.NONE);
-            if (lacksLines
-                    || journal.results(RoundEntries.SESSION_SCORE)
-                            .all(stored.id().text())
-                            .isEmpty()) {
-                replay(stored).filter(session -> session.state().isMeasured()).ifPresent(this::score);
-            }
-        }
     }
 
     private SessionScore keep(SubmissionId id, SessionScore score) {

@@ -48,10 +48,6 @@ public record SessionScore(
         this(points, vote, headline, weakest, result, why, rows, Optional.empty());
     }
 
-    public SessionScore withRows(List<ScoreRow> others) {
-        return new SessionScore(points, vote, headline, weakest, result, why, others, measured);
-    }
-
     /// For its mock round.
     public Measurement measurement() {
         if (measured.isPresent()) {
