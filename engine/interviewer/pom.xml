@@ -13,5 +13,7 @@
     <dependency><groupId>onsite</groupId><artifactId>coach</artifactId></dependency>
     <dependency><groupId>onsite</groupId><artifactId>debrief</artifactId></dependency>
     <dependency><groupId>onsite</groupId><artifactId>rubrics</artifactId></dependency>
+    <dependency><groupId>dev.langchain4j</groupId><artifactId>langchain4j-core</artifactId><version>${langchain4j.version}</version></dependency>
+    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
   </dependencies>
 </project>

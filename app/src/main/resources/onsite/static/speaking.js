@@ -171,7 +171,7 @@ function hasOwnCode(text, starter) {
 /** Reads what the interviewer has said since the last time, once the candidate has finished. */
 async function readNews() {
   if (!toggle.checked || hasFriend() || handsFree.speaking || leaving) return;
-  const said = [...document.querySelectorAll("#talk-log > div:not(.me) .prose")].map((line) => line.textContent.trim());
+  const said = [...document.querySelectorAll("#talk-log > div:not(.me, #arriving) .prose")].map((line) => line.textContent.trim());
   const before = parseInt(tabStore.get(READ));
   const latest = `${said.length} ${said.at(-1)}`;
   if (said.length === 0 || tabStore.get(READ) === latest) return;

@@ -59,10 +59,22 @@ function inTurn(request) {
  * @param {Record<string, string>} fields
  */
 async function post(form, address, fields) {
-  const body = new URLSearchParams(fields);
-  for (const input of form.querySelectorAll("input")) if (input.type === "hidden") body.set(input.name, input.value);
-  const html = await postForm(address, body);
-  if (html && !followRound(html)) takeParts(html, (form.dataset.talk ?? "").split(" "));
+  const html = await postForm(address, new URLSearchParams({ ...fields, ...hiddenFields(form) }));
+  if (html) show(form, html);
+}
+
+/** @param {HTMLFormElement} form */
+function hiddenFields(form) {
+  const hidden = [...form.querySelectorAll("input")].filter((input) => input.type === "hidden");
+  return Object.fromEntries(hidden.map((input) => [input.name, input.value]));
+}
+
+/**
+ * @param {HTMLFormElement} form
+ * @param {string} html the whole page
+ */
+function show(form, html) {
+  if (!followRound(html)) takeParts(html, (form.dataset.talk ?? "").split(" "));
 }
 
 /**
@@ -158,10 +170,41 @@ export function reportQuiet() {
   });
 }
 
+/**
+ * Shows a model's words as they arrive, for as long as the log has an element for them. Messages don't wait for this.
+ * @param {HTMLFormElement} form
+ * @param {string} address
+ */
+async function followReply(form, address) {
+  let seen = { version: -1, stored: 0 };
+  while (document.getElementById("arriving")) {
+    const json = await postForm(address, new URLSearchParams({ ...hiddenFields(form), seen: String(seen.version) }));
+    const progress = json ? JSON.parse(json) : null;
+    if (!progress || progress.stored !== seen.stored) await inTurn(async () => show(form, await fetchPage(location.href)));
+    if (!progress) return;
+    const words = document.querySelector("#arriving .prose");
+    if (words) words.textContent = progress.words;
+    showLatest();
+    seen = progress;
+  }
+}
+
+let isFollowing = false;
+
+function followReplies() {
+  const form = findForm();
+  if (isFollowing || !form?.dataset.observe || !document.getElementById("arriving")) return;
+  isFollowing = true;
+  followReply(form, form.dataset.observe)
+    .catch(() => {}) // the next look tries again
+    .finally(() => (isFollowing = false));
+}
+
 /** @param {number} ticks */
 async function observe(ticks) {
   const form = findForm();
   const address = form?.dataset.observe;
+  followReplies();
   // Nobody is interrupted in the middle of a sentence.
   if (form && address && !isTalking() && (findLog()?.dataset.reading || (ticks % TICKS_BETWEEN_LOOKS === 0 && !form.text.value))) {
     await inTurn(() => post(form, address, {})).catch(() => {}); // the next look tries again
@@ -187,6 +230,7 @@ document.addEventListener("keydown", (event) => {
 
 document.addEventListener("onsite:parts", (event) => {
   if (/** @type {CustomEvent<string[]>} */ (event).detail.includes("talk-log")) showLatest();
+  followReplies();
 });
 // The latest words stay in view if a fold opens below them.
 document.getElementById("talk")?.addEventListener("toggle", showLatest, true);

@@ -1,5 +1,8 @@
 package onsite.app.platform.modelclient;
 
+import dev.langchain4j.agent.tool.ToolSpecification;
+import dev.langchain4j.data.message.AiMessage;
+import dev.langchain4j.data.message.ChatMessage;
 import dev.failsafe.FailsafeException;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
@@ -91,6 +94,29 @@ public final class LanguageModelClient {
         String reply = reply(streamed, Retries.BACKGROUND);
         soFar.accept(reply);
         return reply;
+    }
+
+    /// One request of the interviewer's turn. Blocks until the reply is complete.
+    ///
+    /// @param soFar gets the reply's text as far as it has come, without the model's thoughts
+    /// @return words, calls of tools, or both
+    public AiMessage turn(List<ChatMessage> messages, List<ToolSpecification> tools, Consumer<String> soFar)
+            throws Unavailable {
+        meter.admit();
+        var done = new java.util.concurrent.CompletableFuture<dev.langchain4j.model.chat.response.ChatResponse>();
+        var text = new StringBuilder();
+        dev.langchain4j.model.openai.OpenAiStreamingChatModel.builder().baseUrl(server.address().toString()).modelName(server.model()).timeout(limits.patience()).build()
+            .chat(dev.langchain4j.model.chat.request.ChatRequest.builder().messages(messages).toolSpecifications(tools).build(),
+                new dev.langchain4j.model.chat.response.StreamingChatResponseHandler() {
+                    public void onPartialResponse(String piece) { soFar.accept(text.append(piece).toString()); }
+                    public void onCompleteResponse(dev.langchain4j.model.chat.response.ChatResponse r) { done.complete(r); }
+                    public void onError(Throwable e) { done.completeExceptionally(e); }
+                });
+        try {
+            return done.join().aiMessage();
+        } catch (RuntimeException e) {
+            throw new Unavailable(server.model() + " didn't reply.");
+        }
     }
 
     private ModelLimits patientLimits() {

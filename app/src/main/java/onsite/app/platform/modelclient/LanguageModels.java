@@ -22,6 +22,7 @@ public final class LanguageModels {
     private final LanguageModelStore store;
     private final Clock clock;
     private final ModelChecks checks;
+    private final InterviewerTurns turns = new InterviewerTurns();
     private volatile String latestFailure = "";
 
     public LanguageModels(LanguageModelSettings settings, Store store, Clock clock) {
@@ -42,6 +43,10 @@ public final class LanguageModels {
 
     public LanguageModelStore store() {
         return store;
+    }
+
+    InterviewerTurns turns() {
+        return turns;
     }
 
     ModelChecks checks() {

@@ -87,6 +87,7 @@ class DesignLanguagesTest {
                 companies,
                 real.frames(),
                 real.bars(),
+                real.interviewers(),
                 real.questions(),
                 real.process(),
                 real.day(),

@@ -159,6 +159,7 @@ record PlanCase(Company company, Level level, int days, Plan plan) {
                 companies,
                 real.frames(),
                 real.bars(),
+                real.interviewers(),
                 real.questions(),
                 real.process(),
                 real.day(),

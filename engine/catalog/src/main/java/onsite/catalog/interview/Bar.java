@@ -3,7 +3,7 @@ package onsite.catalog.interview;
 import onsite.exercise.KebabCaseEnum;
 import onsite.exercise.interview.RoundType;
 
-/// A text in `interview/bars` that says what a yes is in one kind of round.
+/// A kind of round. `interview/bars` says what a yes is in each, and `interview/interviewers` how to hold it.
 public enum Bar implements KebabCaseEnum {
     CODING,
     DESIGN,

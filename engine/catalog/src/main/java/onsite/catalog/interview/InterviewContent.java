@@ -30,6 +30,7 @@ public record InterviewContent(
         SortedMap<Slug, Company> companies,
         Map<RoundType, RoundOutline> frames,
         Map<Bar, String> bars,
+        Map<Bar, String> interviewers,
         QuestionBank questions,
         Optional<HiringProcess> process,
         Optional<InterviewDayGuide> day,
@@ -42,8 +43,8 @@ public record InterviewContent(
     public InterviewContent {
         companies = Collections.unmodifiableSortedMap(new TreeMap<>(companies));
         frames = Map.copyOf(frames);
-
         bars = Map.copyOf(bars);
+        interviewers = Map.copyOf(interviewers);
         examples = List.copyOf(examples);
         diagnostics = diagnostics.stream().sorted().toList();
     }
@@ -58,6 +59,11 @@ public record InterviewContent(
     /// Empty if its file couldn't be read.
     public String bar(Bar bar) {
         return bars.getOrDefault(bar, "");
+    }
+
+    /// How a language model holds this kind of round. Empty if its file couldn't be read.
+    public String interviewerBrief(Bar kind) {
+        return interviewers.getOrDefault(kind, "");
     }
 
     public Optional<Company> company(Slug slug) {

@@ -32,10 +32,11 @@ final class InterviewReader {
     private static final String INTERVIEW = "interview";
     private static final String QUESTIONS = "questions";
     private static final String BARS = "bars";
+    private static final String INTERVIEWERS = "interviewers";
     private static final String STORIES = "stories.yaml";
     private static final String YAML = ".yaml";
     private static final List<String> FILES =
-            List.of("frame.yaml", "process.yaml", "day.yaml", STORIES, QUESTIONS, BARS, "briefs");
+            List.of("frame.yaml", "process.yaml", "day.yaml", STORIES, QUESTIONS, BARS, INTERVIEWERS, "briefs");
 
     /// The company tags file, which is in the same folder as the companies but is read elsewhere.
     private static final String TAGS = "tags.yaml";
@@ -62,6 +63,7 @@ final class InterviewReader {
         Optional<InterviewDayGuide> day = Optional.empty();
         List<StoryExample> examples = List.of();
         Map<Bar, String> bars = Map.of();
+        Map<Bar, String> interviewers = Map.of();
         Path shown = Path.of(INTERVIEW);
         try {
             UntrustedFolder folder = UntrustedFolder.open(contentRoot).folder(INTERVIEW);
@@ -74,12 +76,13 @@ final class InterviewReader {
             if (folder.has(STORIES)) {
                 examples = file(folder, shown, STORIES, InterviewFiles::stories).orElse(List.of());
             }
-            bars = bars(folder, shown.resolve(BARS));
+            bars = textsByKind(folder, BARS);
+            interviewers = textsByKind(folder, INTERVIEWERS);
         } catch (UnreadableFileException e) {
             diagnostics.add(shown, e);
         }
         SortedMap<Slug, Company> companies = companies(questions);
-        return new InterviewContent(companies, frames, bars, questions, process, day, examples, diagnostics.all());
+        return new InterviewContent(companies, frames, bars, interviewers, questions, process, day, examples, diagnostics.all());
     }
 
     private void reportUnknownFiles(UntrustedFolder folder, Path shown) throws UnreadableFileException {
@@ -107,18 +110,19 @@ final class InterviewReader {
         }
     }
 
-    private Map<Bar, String> bars(UntrustedFolder interview, Path shown) {
-        Map<Bar, String> bars = new EnumMap<>(Bar.class);
+    private Map<Bar, String> textsByKind(UntrustedFolder interview, String name) {
+        Path shown = Path.of(INTERVIEW, name);
+        Map<Bar, String> texts = new EnumMap<>(Bar.class);
         try {
-            UntrustedFolder folder = interview.folder(BARS);
+            UntrustedFolder folder = interview.folder(name);
             for (Bar bar : Bar.values()) {
                 file(folder, shown, bar.id() + ".md", (text, _) -> Optional.of(text.strip()))
-                        .ifPresent(text -> bars.put(bar, text));
+                        .ifPresent(text -> texts.put(bar, text));
             }
         } catch (UnreadableFileException e) {
             diagnostics.add(shown, e);
         }
-        return bars;
+        return texts;
     }
 
     private QuestionBank questions(UntrustedFolder interview, Path shown) {
