@@ -3,10 +3,9 @@ package onsite.app;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import onsite.app.platform.command.CommandContext;
 import onsite.app.platform.context.Feature;
@@ -15,42 +14,21 @@ import onsite.app.platform.roundformats.InterviewScript;
 import onsite.app.platform.roundformats.RoundFormat;
 import onsite.app.platform.terminal.BadInputException;
 import onsite.catalog.snapshot.LoadedContent;
-import onsite.coach.session.TimedEvent;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.InterviewerNotes.Question;
 import onsite.exercise.Slug;
-import onsite.exercise.interview.Level;
 import onsite.exercise.text.HumanFormat;
 import onsite.interviewer.Brief;
-import onsite.interviewer.CandidateMessage;
-import onsite.interviewer.Costs;
-import onsite.interviewer.InterviewPolicy;
-import onsite.interviewer.Line;
-import onsite.interviewer.Move;
-import onsite.interviewer.Narrator;
-import onsite.interviewer.Reply;
-import onsite.interviewer.Situation;
-import onsite.interviewer.Topic;
-import onsite.interviewer.Transcript;
-import onsite.interviewer.TurnLoop;
-import onsite.interviewer.Utterance;
-import onsite.interviewer.WorkCheck;
-import onsite.interviewer.WorkMessage;
-import onsite.interviewer.WorkPolicy;
+import onsite.localmodels.questions.KeywordMatcher.Match;
 import onsite.localmodels.questions.QuestionMatcher;
 import onsite.systemdesign.DesignInterview;
 import onsite.systemdesign.DesignInterviewCatalog;
-import onsite.systemdesign.conversation.DesignPolicy;
-import onsite.systemdesign.conversation.DrawingCheck;
-import onsite.systemdesign.session.DesignEvent;
-import onsite.systemdesign.session.DesignSession;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "ask", description = "Shows what the interviewer says to clarifying questions.")
+@Command(name = "ask", description = "Shows which prepared answer each clarifying question matches.")
 final class AskInterviewerCommand implements Runnable {
     private static final String DESIGN = "design:";
-
-    private static final Duration LEFT = Duration.ofMinutes(45);
 
     private final CommandContext context;
 
@@ -85,12 +63,12 @@ final class AskInterviewerCommand implements Runnable {
             String typed = line[1].strip();
             Optional<Slug> slug =
                     Optional.of(name.replace(DESIGN, "")).filter(Slug::isSlug).map(Slug::new);
-            Optional<InterviewPolicy> policy = name.startsWith(DESIGN)
-                    ? slug.map(it -> designs.interviews().get(it)).map(design -> ask(questionMatcher, design, typed))
+            Optional<Map<Integer, Question>> prepared = name.startsWith(DESIGN)
+                    ? slug.map(it -> designs.interviews().get(it)).map(AskInterviewerCommand::facts)
                     : slug.flatMap(it -> script.brief(ExerciseId.problem(it), 1, content))
-                            .map(brief -> ask(questionMatcher, brief, typed));
+                            .map(Brief::facts);
             printed.add(name + "\t" + typed);
-            printed.add(policy.map(AskInterviewerCommand::reply)
+            printed.add(prepared.map(facts -> answer(ClarifyingQuestions.meant(questionMatcher, typed, facts), facts))
                     .orElseThrow(() -> new BadInputException(where + " names no problem or design: " + name + ".")));
         }
         if (!questionMatcher.hasEmbeddings()) {
@@ -107,38 +85,23 @@ final class AskInterviewerCommand implements Runnable {
         }
     }
 
-    private static InterviewPolicy ask(QuestionMatcher questionMatcher, Brief brief, String typed) {
-        var now = new Situation(
-                brief,
-                new Transcript(List.of(Line.of(Narrator.opening(brief)))),
-                new Situation.Progress(false, false, Costs.NONE, false, true, false, false),
-                LEFT,
-                false,
-                Situation.Draft.of(new WorkCheck.Untouched()));
-        WorkMessage message = WorkMessage.of(CandidateMessage.of(typed).asQuestion(), now);
-        return WorkPolicy.hearing(now, ClarifyingQuestions.answers(questionMatcher, brief), message, false);
+    private static Map<Integer, Question> facts(DesignInterview design) {
+        return Brief.numbered(design.facts().stream()
+                .filter(each -> !each.asks().isEmpty())
+                .map(each -> new Question(
+                        each.asks().getFirst(),
+                        each.answer(),
+                        each.asks().subList(1, each.asks().size())))
+                .toList());
     }
 
-    private static InterviewPolicy ask(QuestionMatcher questionMatcher, DesignInterview design, String typed) {
-        DesignSession now = beginning(design);
-        return new DesignPolicy(
-                now, LEFT, questionMatcher, () -> DrawingCheck.of(now), Utterance.of(typed, false), "ask");
-    }
-
-    /// A senior-level interview that has just begun.
-    static DesignSession beginning(DesignInterview design) {
-        return new DesignSession(
-                design, List.of(new TimedEvent<>(DesignEvent.Begin.plain(Level.SENIOR, "", ""), Instant.EPOCH)));
-    }
-
-    private static String reply(InterviewPolicy policy) {
-        Reply reply = new TurnLoop(policy, TurnLoop.Model.NONE).reply().reply();
-        if (reply.move() == Move.ASK_ASSUMPTION) {
-            return "  has no answer";
-        }
-        String words = HumanFormat.oneLine(Line.of(reply, " ").words());
-        return reply.topic() instanceof Topic.Guess(String question)
-                ? "  offers  " + HumanFormat.oneLine(question) + " → " + words
-                : "  says    " + words;
+    private static String answer(Match match, Map<Integer, Question> facts) {
+        return match.questions().stream()
+                .findFirst()
+                .map(facts::get)
+                .map(fact ->
+                        HumanFormat.oneLine(match.sure() ? fact.answer() : fact.question() + " → " + fact.answer()))
+                .map(words -> (match.sure() ? "  says    " : "  offers  ") + words)
+                .orElse("  has no answer");
     }
 }

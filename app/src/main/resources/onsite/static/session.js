@@ -158,7 +158,7 @@ async function startEditor(problem) {
         try {
           const html = await fetchPage(location.pathname);
           if (!runs.finish(run)) return;
-          takeParts(html, ["runs", "session-head", "talk-log", "heard"]);
+          takeParts(html, ["runs", "session-head", "talk-log", "clarify"]);
           judged = run.text;
           showOutdated();
           say(document.querySelector("#runs .verdict-line .verdict")?.textContent.trim() ?? "Judged");

@@ -1,6 +1,6 @@
 // The box in which the candidate talks to the interviewer: a form with data-talk="ids of the parts to refresh" and a
 // field named "text". With data-observe="URL", the interviewer can also speak up unprompted.
-import { isComposing, tabStore, takeParts } from "../page.js";
+import { beforeEachForm, isComposing, tabStore, takeParts } from "../page.js";
 import { parsePage } from "../shared/dom.js";
 import { fetchPage, postForm } from "../shared/requests.js";
 
@@ -28,6 +28,9 @@ const findLog = () => document.getElementById("talk-log");
 export function beforeEachMessage(prepare) {
   preparations.push(prepare);
 }
+
+// The judge checks what the candidate sees, too.
+beforeEachForm((form) => form.closest("#clarify") && Promise.allSettled(preparations.map((prepare) => prepare())));
 
 /**
  * Keeps the interviewer from speaking up while somebody talks.
@@ -231,6 +234,13 @@ document.addEventListener("keydown", (event) => {
 document.addEventListener("onsite:parts", (event) => {
   if (/** @type {CustomEvent<string[]>} */ (event).detail.includes("talk-log")) showLatest();
   followReplies();
+});
+document.addEventListener("input", ({ target }) => {
+  if (!(target instanceof HTMLInputElement) || !target.dataset.filters) return;
+  const words = target.value.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? [];
+  for (const row of /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll(`#${target.dataset.filters} > [data-keywords]`))) {
+    row.hidden = !words.every((word) => row.dataset.keywords?.toLowerCase().includes(word));
+  }
 });
 // The latest words stay in view if a fold opens below them.
 document.getElementById("talk")?.addEventListener("toggle", showLatest, true);

@@ -19,7 +19,7 @@ import onsite.exercise.InterviewerNotes.Question;
 /// @param hints by the number that a round's events store. Those of a stage go from gentle to revealing
 /// @param firstHint the lowest number of the current stage's hints
 /// @param followUps for when the last stage works
-/// @param complexity empty if the interviewer doesn't ask for it
+/// @param complexity the expected one, in words; only a model gets it. May be empty
 public record Brief(
         String statement,
         SortedMap<Integer, Question> facts,
@@ -27,7 +27,7 @@ public record Brief(
         SortedMap<Integer, String> hints,
         int firstHint,
         List<Question> followUps,
-        Optional<ComplexityGoal> complexity,
+        String complexity,
         Agenda agenda) {
     private static final Pattern NEEDS_QUESTION =
             Pattern.compile("(?:Return|Yes|No[,.]|It|They|That|Then|Skip|Mention|Either(?= is| one| way))(?!\\w)");

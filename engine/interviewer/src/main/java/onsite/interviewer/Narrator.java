@@ -1,12 +1,13 @@
 package onsite.interviewer;
 
+import java.time.Duration;
 import java.util.Optional;
 import onsite.exercise.Judgement;
 
 /// The interviewer's words about what happens in a round, other than messages: a new exercise, a hint, a test, a
 /// verdict.
 public final class Narrator {
-    public static final Topic OWN_TEST = new Topic.Instruction("own-test");
+    private static final Duration WARNING = Duration.ofMinutes(5);
 
     private Narrator() {}
 
@@ -28,11 +29,39 @@ public final class Narrator {
         return Reply.about(Move.OPEN, new Topic.Introduction(), "Hi, thanks for coming. Tell me about yourself.");
     }
 
-    /// The sentence that leads on from an exercise.
-    public static String onward(boolean hasAnother) {
-        return hasAnother
-                ? "When you're ready, let's move on to my next question."
-                : "That's all from me, so you can end the round.";
+    /// Leads on from an exercise.
+    public static Reply closing(boolean hasAnother) {
+        return Reply.of(
+                Move.CLOSE,
+                hasAnother
+                        ? "When you're ready, let's move on to my next question."
+                        : "That's all from me, so you can end the round.");
+    }
+
+    /// Warns once near the end, and once when the time is up.
+    ///
+    /// @param left on the round's clock; negative in overtime
+    public static Optional<Reply> clock(Duration left, Transcript transcript) {
+        var topic = new Topic.Clock(!left.isPositive());
+        if (left.compareTo(WARNING) > 0 || transcript.has(topic)) {
+            return Optional.empty();
+        }
+        long minutes = left.plusSeconds(30).toMinutes();
+        String warning = minutes <= 1 ? "We have about a minute left." : "We have about " + minutes + " minutes left.";
+        String over = "We're out of time, so finish your thought, and let's wrap up.";
+        return Optional.of(Reply.about(Move.TELL_TIME, topic, topic.over() ? over : warning));
+    }
+
+    /// What the judge found in a draft, for the candidate. A failing case is help.
+    public static Reply check(WorkCheck check, Agenda agenda) {
+        return switch (check) {
+            case WorkCheck.Untouched _ -> Reply.of(Move.ANSWER, "There's nothing to check yet.");
+            case WorkCheck.Running _ -> Reply.of(Move.ANSWER, "The judge is still busy. Ask again in a moment.");
+            case WorkCheck.Unknown _ -> Reply.of(Move.ANSWER, "The judge couldn't check that.");
+            case WorkCheck.Passes _ -> Reply.of(Move.ASK_TO_SUBMIT, "That passes my tests. " + agenda.askToSubmit());
+            case WorkCheck.Fails fails ->
+                Reply.about(Move.CHALLENGE, fails.topic(), fails.question()).withHelp(fails.isHelp() ? Reply.NUDGE : 0);
+        };
     }
 
     public static Reply opening(Brief brief) {
@@ -47,23 +76,6 @@ public final class Narrator {
         return Reply.about(Move.HINT, Topic.Hint.of(words), words);
     }
 
-    /// For a candidate who wants to run code that they haven't explained.
-    ///
-    /// @param traced whether code can't be run
-    public static Reply askForApproach(boolean traced) {
-        return Reply.of(
-                Move.ASK_APPROACH,
-                traced ? "First, tell me how it works." : "Before you run it, tell me how it works.");
-    }
-
-    /// For a candidate who wants to run code without a test of their own.
-    public static Reply askForTest(boolean traced) {
-        String words = traced
-                ? "Before you submit, walk me through one test. Add it below the editor, with its trace."
-                : "Before you run it, give me one test. Add an input below the editor, with the answer you expect.";
-        return Reply.about(Move.ANSWER, OWN_TEST, words);
-    }
-
     public static Reply testIsExample() {
         return Reply.of(Move.ANSWER, "That's my example. Can you find an input that breaks your code?");
     }
@@ -74,32 +86,20 @@ public final class Narrator {
 
     /// The page shows a failure, and shrinks it later, so the interviewer doesn't quote it.
     ///
-    /// @param then the situation when the code was submitted
     /// @return empty for a judge error
-    public static Optional<Reply> verdict(Judgement judgement, Situation then) {
+    public static Optional<Reply> verdict(Judgement judgement) {
         return switch (judgement.verdict()) {
             case JUDGE_ERROR -> Optional.empty();
-            case ACCEPTED -> Optional.of(accepted(judgement, then));
-            case COMPILE_ERROR ->
-                Optional.of(Reply.of(Move.ACKNOWLEDGE, "That doesn't run yet. Start with the first error."));
-            case TIME_LIMIT_EXCEEDED ->
-                Optional.of(Reply.of(Move.CHALLENGE, "That doesn't finish in time. Where does the time go?"));
-            default ->
-                Optional.of(Reply.of(
-                        Move.CHALLENGE,
-                        then.transcript()
-                                .vary(
-                                        "That's not right yet. Walk me through the case that fails. Where does it go wrong?",
-                                        "Not yet. What does this failure tell you?")));
+            case ACCEPTED ->
+                Optional.of(judgement
+                        .followUp()
+                        .map(followUp -> Reply.of(
+                                Move.CHALLENGE,
+                                "That solves the problem as stated. Here's a follow-up: " + followUp.question()))
+                        .orElse(Reply.of(Move.ACKNOWLEDGE, "That passes all the tests.")));
+            case COMPILE_ERROR -> Optional.of(Reply.of(Move.ACKNOWLEDGE, "That doesn't run yet."));
+            case TIME_LIMIT_EXCEEDED -> Optional.of(Reply.of(Move.CHALLENGE, "That doesn't finish in time."));
+            default -> Optional.of(Reply.of(Move.CHALLENGE, "That's not right yet."));
         };
-    }
-
-    private static Reply accepted(Judgement judgement, Situation then) {
-        return judgement
-                .followUp()
-                .map(followUp -> Reply.of(
-                        Move.CHALLENGE,
-                        "That solves the problem as stated. Here's a follow-up: " + followUp.question()))
-                .orElseGet(() -> new WorkDiscussion(then).next().after("That passes all the tests."));
     }
 }

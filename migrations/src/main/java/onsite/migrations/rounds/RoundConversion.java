@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import onsite.interviewer.Costs;
 import onsite.interviewer.SavedLines;
 import onsite.migrations.Exercises;
 import onsite.migrations.json.Database;
@@ -55,7 +56,9 @@ public record RoundConversion(Journal journal, Exercises exercises) {
                 storeOutcome(new FinishedRound(journal, exercises, round));
                 new RatedPractice(journal, round).store(round.endedAt().orElseThrow());
             }
-            events = events.stream().map(event -> withoutSteps(round, event)).toList();
+            events = events.stream()
+                    .map(event -> withoutNotes(withoutSteps(round, event)))
+                    .toList();
         }
         for (int i = 0; i < entries.size(); i++) {
             ObjectNode happened = Json.object().set("body", events.get(i).body());
@@ -65,9 +68,36 @@ public record RoundConversion(Journal journal, Exercises exercises) {
         }
     }
 
-    /// Guesses and grades are in the debrief now, and an end that was undone was a pause.
+    /// The interviewer's notes only repeated parts of the candidate's messages. An approach is a message like others.
+    private static OldRound.Event withoutNotes(OldRound.Event event) {
+        ObjectNode body = event.body().deepCopy();
+        if (body.path("reply") instanceof ObjectNode reply) {
+            reply.remove(List.of("correctable", "observed"));
+            if (reply.path("spoken") instanceof ObjectNode spoken) {
+                spoken.remove("plan");
+            }
+        }
+        if (!event.kind().equals("approach")) {
+            return new OldRound.Event(event.kind(), body, event.old(), event.at());
+        }
+        var costs = new Costs(
+                body.path("time").asText(),
+                body.path("space").asText(),
+                body.path("timeAsSaid").asText(),
+                body.path("spaceAsSaid").asText());
+        body.put("text", StoredConversation.words(body.path("text").asText(), costs))
+                .put("intent", "approach")
+                .putNull("question")
+                .putNull("maybe")
+                .remove(List.of("time", "space", "timeAsSaid", "spaceAsSaid"));
+        return new OldRound.Event("asked", body, event.old(), event.at());
+    }
+
+    /// Guesses and grades are in the debrief now, and a complexity is among the lines. An end that was undone was a
+    /// pause.
     private static OldRound.Event withoutSteps(OldRound round, OldRound.Event event) {
-        if (event.kind().equals("predicted") || event.kind().equals("graded")) {
+        if (Set.of("predicted", "graded", "confirmed", "dismissed", "complexity")
+                .contains(event.kind())) {
             return new OldRound.Event("item", Json.object().put("item", -1), event.old(), event.at());
         }
         boolean wasUndone = event.kind().equals("ended")

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import onsite.exercise.InterviewerNotes.Question;
 import onsite.interviewer.Brief;
 import onsite.interviewer.ComplexityClaim;
+import onsite.interviewer.Costs;
 import onsite.interviewer.Intent;
 import onsite.interviewer.Line;
 import onsite.interviewer.Move;
@@ -68,9 +69,12 @@ record StoredConversation(Journal journal, OldRound round, OldItem item, List<Br
     }
 
     private static String words(OldItem.Approach approach) {
-        String costs =
-                ComplexityClaim.in(approach.text()).isEmpty() ? approach.costs().sentence() : "";
-        String words = (approach.text() + "\n" + costs).strip();
+        return words(approach.text(), approach.costs());
+    }
+
+    /// An app sent an approach's complexity in fields of its own.
+    static String words(String approach, Costs costs) {
+        String words = (approach + "\n" + (ComplexityClaim.in(approach).isEmpty() ? costs.sentence() : "")).strip();
         return words.isEmpty() ? "…" : words;
     }
 

@@ -5,20 +5,20 @@ import java.util.stream.IntStream;
 import onsite.app.platform.lifecycle.InterviewAdapter;
 import onsite.codebase.assisted.AssistedExercise;
 import onsite.interviewer.Agenda;
-import onsite.rubrics.AnswerType;
 
 /// Prepares the interviewer for assisted rounds.
 final class AssistedInterviewAdapter implements InterviewAdapter<AssistedExercise> {
     @Override
     public Agenda agenda(AssistedExercise exercise) {
         return new Agenda(
-                AnswerType.VERIFICATION,
                 "Use the assistant as much as you like, but you own the code. Tell me what you accept, and why.",
                 "What will you do first, and how will you check it?",
                 "Go ahead.",
                 "If the tests pass and you trust the code, move on.",
-                List.of(),
-                List.of("finding", "check", "risk"));
+                List.of(
+                        "Pick one piece of code that you accepted or rejected. What does it do, and why did you decide that way?",
+                        "How did you check that?",
+                        "What are you least sure about?"));
     }
 
     @Override

@@ -10,7 +10,6 @@ import onsite.exercise.ExerciseId;
 import onsite.exercise.InterviewerNotes.Question;
 import onsite.interviewer.Agenda;
 import onsite.interviewer.Brief;
-import onsite.rubrics.AnswerType;
 
 /// Briefs the interviewer on a code review. It has no hints, because any hint would tell which programs are flawed.
 final class CodeReviewScript implements InterviewScript {
@@ -34,13 +33,13 @@ final class CodeReviewScript implements InterviewScript {
                     List.of("Do names and formatting matter?", "What should I look for?")));
 
     private static final Agenda AGENDA = new Agenda(
-            AnswerType.VERIFICATION,
             "A colleague wants to merge this code. Read it, and tell me what you're checking as you go.",
             "What will you check first?",
             "Go ahead and check it.",
             "Go ahead and make your call.",
-            List.of(),
-            List.of("finding", "check"));
+            List.of(
+                    "Pick one piece of code that you accepted or rejected. What does it do, and why did you decide that way?",
+                    "How did you check that?"));
 
     @Override
     public Optional<Brief> brief(ExerciseId exercise, int stage, LoadedContent content) {
@@ -51,7 +50,7 @@ final class CodeReviewScript implements InterviewScript {
                 new TreeMap<>(),
                 0,
                 List.of(),
-                Optional.empty(),
+                "",
                 AGENDA));
     }
 }

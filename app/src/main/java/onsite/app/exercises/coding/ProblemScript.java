@@ -6,14 +6,16 @@ import onsite.app.platform.roundformats.ClarifyingQuestions;
 import onsite.app.platform.roundformats.FailingInputQuestion;
 import onsite.app.platform.roundformats.InterviewScript;
 import onsite.catalog.snapshot.LoadedContent;
+import onsite.coach.mock.TargetComplexity;
+import onsite.exercise.Bound;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.InterviewerNotes;
 import onsite.exercise.Judgement;
 import onsite.exercise.Problem;
 import onsite.exercise.Submission;
+import onsite.exercise.text.HumanFormat;
 import onsite.interviewer.Agenda;
 import onsite.interviewer.Brief;
-import onsite.interviewer.ComplexityGoal;
 import onsite.interviewer.WorkCheck;
 
 /// Briefs the interviewer on a coding problem.
@@ -34,8 +36,28 @@ record ProblemScript(Agenda agenda) implements InterviewScript {
                 Brief.numbered(notes.hints()),
                 0,
                 fromScratch ? notes.followUps() : List.of(),
-                fromScratch && !problem.hasOnlyExamples() ? Optional.of(ComplexityGoal.of(problem)) : Optional.empty(),
+                fromScratch && !problem.hasOnlyExamples() ? complexity(problem) : "",
                 agenda);
+    }
+
+    private static String complexity(Problem problem) {
+        TargetComplexity time = TargetComplexity.of(problem);
+        if (time.bound().isPresent()) {
+            Bound bound = time.bound().get();
+            return bound.describe()
+                    + alsoRight("time", bound.also().time())
+                    + alsoRight("space", bound.also().space())
+                    + " Any names for the variables are fine. Let the candidate find them: they can give the method away.";
+        }
+        String space = problem.complexity()
+                .spaceFactor()
+                .orElse(problem.complexity().space().notation());
+        return time.words(time.total()) + " time and O(" + space + ") space."
+                + HumanFormat.aboutN(problem.complexity().sizeMeans());
+    }
+
+    private static String alsoRight(String what, List<String> forms) {
+        return forms.isEmpty() ? "" : " Also right for the " + what + ": O(" + String.join("), O(", forms) + ").";
     }
 
     @Override

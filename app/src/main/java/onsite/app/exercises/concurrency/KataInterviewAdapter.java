@@ -7,20 +7,19 @@ import onsite.app.platform.roundformats.EvidenceQuestion;
 import onsite.concurrency.Kata;
 import onsite.exercise.Judgement;
 import onsite.interviewer.Agenda;
-import onsite.rubrics.AnswerType;
 
 /// Prepares the interviewer for threading katas.
 final class KataInterviewAdapter implements InterviewAdapter<Kata> {
     @Override
     public Agenda agenda(Kata kata) {
         return new Agenda(
-                AnswerType.COORDINATION,
                 "Several threads will use this code at once. Take a minute to read it. What would you like to know?",
                 "What do the threads share, and how will you coordinate them?",
                 "Go ahead and code it.",
                 "Go ahead and submit it.",
-                List.of(),
-                List.of("scenario", "cost"));
+                List.of(
+                        "What's the worst possible timing for this, and why does it still work?",
+                        "What does that safety cost you?"));
     }
 
     @Override

@@ -11,20 +11,19 @@ import onsite.integration.IntegrationEvidence;
 import onsite.integration.IntegrationExercise;
 import onsite.integration.scenario.Transcript;
 import onsite.interviewer.Agenda;
-import onsite.rubrics.AnswerType;
 
 /// Prepares the interviewer for integration exercises.
 final class IntegrationInterviewAdapter implements InterviewAdapter<IntegrationExercise> {
     @Override
     public Agenda agenda(IntegrationExercise exercise) {
         return new Agenda(
-                AnswerType.PROGRAM,
                 "We'll build this in parts. Read the first one, skim the documentation, and ask me anything.",
                 "What steps will your program take?",
                 "Go ahead, and run it as often as you like.",
                 "Go ahead and submit it.",
-                List.of(),
-                List.of("edges", "change"));
+                List.of(
+                        "Which case is easiest to get wrong here, and how do you handle it?",
+                        "What would you change before this goes to production?"));
     }
 
     @Override

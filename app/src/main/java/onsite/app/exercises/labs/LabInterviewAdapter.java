@@ -10,20 +10,19 @@ import onsite.exercise.Judgement;
 import onsite.interviewer.Agenda;
 import onsite.labs.Lab;
 import onsite.labs.LabResult;
-import onsite.rubrics.AnswerType;
 
 /// Prepares the interviewer for labs.
 final class LabInterviewAdapter implements InterviewAdapter<Lab> {
     @Override
     public Agenda agenda(Lab lab) {
         return new Agenda(
-                AnswerType.COORDINATION,
                 "Take a few minutes to read this. What would you like to know about how things can fail?",
                 "What state will you keep, and how will you keep it correct?",
                 "Go ahead and code it.",
                 "Go ahead and submit it.",
-                List.of(),
-                List.of("scenario", "cost"));
+                List.of(
+                        "What's the worst possible timing for this, and why does it still work?",
+                        "What does that safety cost you?"));
     }
 
     @Override

@@ -10,20 +10,19 @@ import onsite.catalog.LevelTask;
 import onsite.exercise.InterviewerNotes.Question;
 import onsite.exercise.Judgement;
 import onsite.interviewer.Agenda;
-import onsite.rubrics.AnswerType;
 
 /// Prepares the interviewer for tasks with levels.
 final class LevelsInterviewAdapter implements InterviewAdapter<LevelTask> {
     @Override
     public Agenda agenda(LevelTask task) {
         return new Agenda(
-                AnswerType.PROGRAM,
                 "This task has several levels, and each one builds on your code. Read the first, and ask me anything.",
                 "How would you store the data?",
                 "Go ahead and code it.",
                 "Go ahead and submit it.",
-                List.of(),
-                List.of("edges", "change"));
+                List.of(
+                        "Which case is easiest to get wrong here, and how do you handle it?",
+                        "What would you change before this goes to production?"));
     }
 
     @Override

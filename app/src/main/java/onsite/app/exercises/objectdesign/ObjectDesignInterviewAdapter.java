@@ -15,20 +15,19 @@ import onsite.exercise.Submission;
 import onsite.interviewer.Agenda;
 import onsite.interviewer.Brief;
 import onsite.objectdesign.ObjectDesign;
-import onsite.rubrics.AnswerType;
 
 /// Prepares the interviewer for object designs.
 final class ObjectDesignInterviewAdapter implements InterviewAdapter<ObjectDesign> {
     @Override
     public Agenda agenda(ObjectDesign design) {
         return new Agenda(
-                AnswerType.OBJECT_MODEL,
                 "Read the requirements, and ask me anything. I'll add more as we go.",
                 "What classes would you have, and what would each one do?",
                 "Go ahead and write them.",
                 "Go ahead and submit it.",
-                List.of(),
-                List.of("change", "alternative"));
+                List.of(
+                        "Which requirement is most likely to change, and what would you have to touch?",
+                        "How else could you have split it up?"));
     }
 
     @Override

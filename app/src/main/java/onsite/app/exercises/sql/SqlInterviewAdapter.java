@@ -10,7 +10,6 @@ import onsite.app.platform.roundformats.EvidenceQuestion;
 import onsite.exercise.Judgement;
 import onsite.exercise.Verdict;
 import onsite.interviewer.Agenda;
-import onsite.rubrics.AnswerType;
 import onsite.sql.Exhibit;
 import onsite.sql.Schema;
 import onsite.sql.SqlExercise;
@@ -23,13 +22,13 @@ final class SqlInterviewAdapter implements InterviewAdapter<SqlExercise> {
     @Override
     public Agenda agenda(SqlExercise exercise) {
         return new Agenda(
-                AnswerType.QUERY,
                 "Take a minute to read the task and the example. What would you like to know about the data?",
                 "How would you go about it?",
                 "Go ahead and write it.",
                 "Go ahead and submit it.",
-                List.of(),
-                List.of("edges", "cost"));
+                List.of(
+                        "What kind of data would be the hardest on this, and what happens then?",
+                        "How does that hold up when the tables get large?"));
     }
 
     @Override

@@ -6,20 +6,20 @@ import onsite.app.platform.lifecycle.InterviewAdapter;
 import onsite.codebase.squash.BugSquash;
 import onsite.exercise.Judgement;
 import onsite.interviewer.Agenda;
-import onsite.rubrics.AnswerType;
 
 /// Prepares the interviewer for bug squashes.
 final class SquashInterviewAdapter implements InterviewAdapter<BugSquash> {
     @Override
     public Agenda agenda(BugSquash squash) {
         return new Agenda(
-                AnswerType.DIAGNOSIS,
                 "A user sent us this bug report. Find the cause and fix it, and tell me what you're thinking as you go.",
                 "How will you track it down?",
                 "Go ahead, and tell me what you find.",
                 "Go ahead and submit your fix.",
-                List.of(),
-                List.of("cause", "repair", "test"));
+                List.of(
+                        "What was the root cause?",
+                        "What did you change, and why does that fix it?",
+                        "What test would catch this if it came back?"));
     }
 
     @Override

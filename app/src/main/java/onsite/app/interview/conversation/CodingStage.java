@@ -21,11 +21,11 @@ public enum CodingStage {
     }
 
     /// The stage that the round has reached when the interviewer does this.
-    static Optional<CodingStage> after(Move move) {
+    public static Optional<CodingStage> after(Move move) {
         return switch (move) {
-            case ASK_APPROACH, ASK_COMPLEXITY, ASK_FOR_BETTER, PROBE -> Optional.of(APPROACH);
+            case ASK_APPROACH -> Optional.of(APPROACH);
             case GO_AHEAD -> Optional.of(CODE);
-            case CHALLENGE, ASK_FINAL_COMPLEXITY, ASK_TO_SUBMIT -> Optional.of(TEST);
+            case CHALLENGE, ASK_TO_SUBMIT -> Optional.of(TEST);
             default -> Optional.empty();
         };
     }

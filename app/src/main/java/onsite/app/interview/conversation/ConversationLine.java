@@ -42,6 +42,11 @@ public record ConversationLine(int seq, String id, Line line, Html text) {
         return "on-" + judged.id();
     }
 
+    /// Whether it announces a verdict, or the stage that one has opened.
+    boolean followsVerdict() {
+        return id.startsWith("on-") || id.startsWith("opening-");
+    }
+
     ConversationLine asAside() {
         return new ConversationLine(seq, id, line.asAside(), text);
     }

@@ -1,7 +1,11 @@
 package onsite.app.interview.conversation;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
 import onsite.app.interview.mock.MockUserContext;
+import onsite.app.platform.modelclient.InterviewerSeat;
+import onsite.app.platform.rounds.InterviewerReply;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundState;
 import onsite.interviewer.Move;
@@ -28,24 +32,54 @@ public record InterviewConversation(RoundExerciseState item, List<ConversationLi
                 .orElseThrow();
     }
 
-    /// Whether the interviewer has just offered a hint in this line.
-    public boolean offersHint(ConversationLine line) {
-        return line.equals(latest()) && line.line().move() == Move.OFFER_HINT;
-    }
-
-    /// Whether the interviewer has just asked if it understood a question, in this line.
-    public boolean offersGuess(ConversationLine line) {
-        return line.equals(latest()) && line.line().topic() instanceof Topic.Guess;
-    }
-
-    /// Whether the interviewer let the candidate's last words pass without a reply.
-    public boolean isListening() {
+    /// Whether the candidate spoke last.
+    public boolean endsWithMessage() {
         return lines.getLast().mine();
     }
 
-    /// Whether the interviewer is waiting for the judge.
-    public boolean isReading() {
-        return transcript().pending().move() == Move.READ_WORK;
+    /// Whether a message or a verdict has come since a model last took a turn.
+    public boolean hasNews() {
+        int seen = latestTurn().orElse(-1);
+        return item.asked().stream()
+                        .anyMatch(message ->
+                                message.seq() > seen && !message.text().isEmpty())
+                || hasNewVerdict();
+    }
+
+    /// A verdict has the number of the event before it.
+    public boolean hasNewVerdict() {
+        int seen = latestTurn().orElse(-1);
+        return lines.stream().anyMatch(line -> line.followsVerdict() && line.seq() >= seen);
+    }
+
+    private Optional<Integer> latestTurn() {
+        return item.replies().keySet().stream()
+                .filter(seq -> item.reply(seq).isModels())
+                .max(Integer::compare);
+    }
+
+    /// Whether the model's latest turn failed.
+    public boolean isModelDown() {
+        return latestTurn().filter(seq -> !item.reply(seq).failure().isEmpty()).isPresent();
+    }
+
+    /// Whether an app took the latest turn.
+    public boolean isHeldByApp() {
+        return latestTurn()
+                .filter(seq -> item.reply(seq).model().equals(InterviewerSeat.APP))
+                .isPresent();
+    }
+
+    /// Why the model failed between a line and the next one, as sentences.
+    public List<String> failuresAfter(ConversationLine line) {
+        int index = lines.indexOf(line);
+        int next = index + 1 < lines.size() ? lines.get(index + 1).seq() : Integer.MAX_VALUE;
+        return new TreeMap<>(item.replies())
+                .subMap(line.seq(), next).values().stream()
+                        .map(InterviewerReply::failure)
+                        .filter(failure -> !failure.isEmpty())
+                        .distinct()
+                        .toList();
     }
 
     public Transcript transcript() {
@@ -65,15 +99,5 @@ public record InterviewConversation(RoundExerciseState item, List<ConversationLi
     /// False during the introduction and the candidate's own questions.
     public boolean isGraded() {
         return !isIntroducing() && !(transcript().pending().topic() instanceof Topic.OwnQuestions);
-    }
-
-    /// Why the model didn't decide about the latest message; empty if it did, or if the page has said so before.
-    public String failure() {
-        int latest = item.latestSeq();
-        String failure = item.reply(latest).failure();
-        boolean told = item.replies().entrySet().stream()
-                .anyMatch(each ->
-                        each.getKey() < latest && !each.getValue().failure().isEmpty());
-        return told ? "" : failure;
     }
 }

@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.function.IntFunction;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.exercise.ExerciseId;
-import onsite.interviewer.ComplexityClaim;
 import onsite.interviewer.Intent;
 import onsite.interviewer.Line;
 import onsite.interviewer.Move;
@@ -17,13 +16,11 @@ import onsite.interviewer.SaidLine;
 ///
 /// @param facts finds the prepared question with a number
 /// @param saved the number of events whose messages are among the saved lines, unless they hold their reply
-
 record MessageLines(RoundExerciseState item, IntFunction<Optional<String>> facts, int saved) {
     /// Unsorted, except for the lines of one event.
     List<ConversationLine> lines() {
         List<ConversationLine> lines = new ArrayList<>();
         item.asked().forEach(message -> lines.addAll(exchange(message.seq(), words(message), isForReader(message))));
-        item.approaches().forEach(approach -> lines.addAll(exchange(approach.seq(), words(approach), true)));
         item.said().forEach(said -> interjection(said).ifPresent(lines::add));
         return lines;
     }
@@ -38,14 +35,6 @@ record MessageLines(RoundExerciseState item, IntFunction<Optional<String>> facts
                 : message.text();
     }
 
-    /// An app sends the complexity in fields of its own.
-    private static String words(RoundExerciseState.Approach approach) {
-        String costs =
-                ComplexityClaim.in(approach.text()).isEmpty() ? approach.costs().sentence() : "";
-        String words = (approach.text() + "\n" + costs).strip();
-        return words.isEmpty() ? "…" : words;
-    }
-
     private List<ConversationLine> exchange(int seq, String words, boolean forReader) {
         Optional<Reply> reply = item.reply(seq).said();
         if (reply.isEmpty()) { // a friend answers on the call
@@ -54,7 +43,7 @@ record MessageLines(RoundExerciseState item, IntFunction<Optional<String>> facts
         }
         List<ConversationLine> lines = new ArrayList<>();
         if (forReader || !words.isEmpty()) {
-            var message = ConversationLine.of(SaidLine.plain(seq, "said-" + seq, Line.candidate(words, reply.get())));
+            var message = ConversationLine.of(SaidLine.plain(seq, "said-" + seq, Line.candidate(words)));
             lines.add(forReader ? message : message.asAside());
         }
         reply(seq, reply.get())
@@ -83,7 +72,7 @@ record MessageLines(RoundExerciseState item, IntFunction<Optional<String>> facts
         if (!item.exercise().is(ExerciseId.QUESTION)) {
             return Optional.of(ConversationLine.reply(seq, reply));
         }
-        boolean asks = reply.move() == Move.PROBE || reply.move() == Move.CLOSE;
+        boolean asks = reply.move() == Move.PROBE || reply.move() == Move.CLOSE || reply.move() == Move.SPEAK;
         return Optional.of(ConversationLine.of(SaidLine.plain(seq, "reply-" + seq, asks ? line : line.asAside())));
     }
 }

@@ -2,10 +2,8 @@ package onsite.app.interview.conversation;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import onsite.app.interview.mock.CandidateWork;
 import onsite.app.interview.mock.MockUserContext;
 import onsite.app.interview.mock.QuestionView;
@@ -23,10 +21,6 @@ import onsite.interviewer.Move;
 import onsite.interviewer.Narrator;
 import onsite.interviewer.Reply;
 import onsite.interviewer.SaidLine;
-import onsite.interviewer.Situation;
-import onsite.interviewer.Topic;
-import onsite.interviewer.Transcript;
-import onsite.interviewer.WorkCheck;
 
 /// Finds what the interviewer has yet to say about an exercise: its opening, and the hints, tests and verdicts since.
 /// Each line has an id, and is only said once.
@@ -124,7 +118,7 @@ final class RoundNarration {
                     .orElse(test.seq());
             Tested tested = tests.of(test, run);
             String id = "test-" + test.seq();
-            if (tested == Tested.EXAMPLE && !item.hasMessage(test.seq())) {
+            if (tested == Tested.EXAMPLE) {
                 say(SaidLine.scripted(test.seq(), id, Narrator.testIsExample()).asAside());
             } else if (tested == Tested.WRONG) {
                 say(SaidLine.plain(run, id, Line.of(Narrator.testIsWrong(test.expected())))
@@ -140,7 +134,7 @@ final class RoundNarration {
             Optional<Integer> earlyStage =
                     ExerciseStage.of(judged.submission().exercise()).map(ExerciseStage::number);
             if (!judged.isAccepted() || earlyStage.isEmpty()) {
-                verdict(judged, brief);
+                verdict(judged);
             } else if (earlyStage.get() >= stage) {
                 stage = earlyStage.get() + 1;
                 say(SaidLine.scripted(judged.seq(), OPENING + "-" + stage, Narrator.nextStage(briefOf(stage, brief))));
@@ -155,28 +149,9 @@ final class RoundNarration {
         }
     }
 
-    private void verdict(CandidateWork.Judged judged, Brief brief) {
+    private void verdict(CandidateWork.Judged judged) {
         String id = ConversationLine.verdictId(judged);
-        if (has(id)) {
-            return;
-        }
-        Transcript before = ConversationLine.transcript(lines.stream()
-                .filter(line -> line.seq() <= judged.seq())
-                .sorted(Comparator.comparingInt(ConversationLine::seq))
-                .toList());
-        boolean planned = item.hasPlanBefore(judged.seq());
-        var then = new Situation(
-                brief,
-                before,
-                new Situation.Progress(
-                        planned, planned, item.observations().costsBefore(judged.seq()), true, true, true, false),
-                Duration.ofMinutes(item.plan().minutes()).minus(item.at(judged.seq())),
-                round.hasAnother(item),
-                Situation.Draft.of(
-                        judged.isAccepted()
-                                ? work.describe(judged.submission(), judged.judgement())
-                                : new WorkCheck.Unknown()));
-        Narrator.verdict(judged.judgement(), then).ifPresent(reply -> say(SaidLine.scripted(judged.seq(), id, reply)));
+        Narrator.verdict(judged.judgement()).ifPresent(reply -> say(SaidLine.scripted(judged.seq(), id, reply)));
     }
 
     /// A behavioral round begins with an introduction, which no reader sees. A friend makes their own.
@@ -187,37 +162,30 @@ final class RoundNarration {
         boolean isFirst = item.index() == 0
                 && item.plan().type() == RoundType.BEHAVIORAL
                 && mock.question(item).isPresent();
-        List<Integer> aboutThemselves = messagesBeforeAnswer();
-        Optional<Integer> ended = aboutThemselves.stream()
+        Optional<Integer> ended = item.replies().keySet().stream()
                 .filter(seq -> item.reply(seq)
-                        .said()
-                        .filter(reply -> reply.move() == Move.OPEN)
+                        .spoken()
+                        .filter(it -> it.move() == Move.OPEN)
                         .isPresent())
-                .findFirst();
+                .min(Integer::compare);
         boolean begun =
                 ended.isPresent() || !item.answers().isEmpty() || !item.notes().isBlank();
-        boolean goesOn = isFirst && !begun && !round.ended() && !mock.hasInterviewer(round);
-        boolean wasAnswered = item.replies().values().stream()
-                .flatMap(reply -> reply.said().stream())
-                .anyMatch(reply -> reply.topic() instanceof Topic.Introduction);
-        if (goesOn || wasAnswered) {
+        if (isFirst && !begun && !round.ended() && !mock.hasInterviewer(round)) {
             say(SaidLine.plain(0, INTRODUCTION, Line.of(Narrator.introduction()))
                     .asAside());
-        }
-        if (!goesOn) {
-            boolean talked = has(INTRODUCTION) && !aboutThemselves.isEmpty();
-            openQuestion(talked ? ended.orElse(aboutThemselves.getLast()) : 0);
+        } else {
+            openQuestion(has(INTRODUCTION) ? ended.orElseGet(this::lastMessageBeforeAnswer) : 0);
         }
     }
 
-    private List<Integer> messagesBeforeAnswer() {
+    private int lastMessageBeforeAnswer() {
         return item.asked().stream()
                 .takeWhile(message -> message.intent() != Intent.ANSWER)
-                .map(RoundExerciseState.Asked::seq)
-                .toList();
+                .mapToInt(RoundExerciseState.Asked::seq)
+                .max()
+                .orElse(0);
     }
 
-    /// If the candidate corrects the message that ended the introduction, the question is asked again after it.
     private void openQuestion(int after) {
         QuestionView question = QuestionView.of(mock, round, item);
         // A bug report is the whole question. Other exercises with a page of their own open with a summary.
@@ -229,7 +197,7 @@ final class RoundNarration {
                 Line.of(Reply.of(Move.OPEN, words)),
                 !question.address().isEmpty(),
                 false);
-        Stream.concat(announcement(after).stream(), Stream.of(opening))
-                .forEach(line -> say(after > 0 ? line.tiedToMessage() : line));
+        announcement(after).ifPresent(this::say);
+        say(opening);
     }
 }

@@ -42,7 +42,7 @@ import onsite.interviewer.Line;
 import onsite.interviewer.Move;
 import onsite.interviewer.Topic;
 
-/// Puts the messages, the code and the verdicts of one exercise of a finished round in order.
+/// Puts the messages, the code and the verdicts of one exercise of a round in order.
 public final class ExerciseTimeline {
 
     private static final int TEST_CHARACTERS_MAX = 600;
@@ -158,7 +158,21 @@ public final class ExerciseTimeline {
     public Timeline all() {
         List<Entry> entries = new ArrayList<>();
         versions().forEach(version -> entries.add(new Entry(Kind.WORK, version.moment(), work.text(version.code()))));
-        item.tests().stream().filter(test -> !item.hasMessage(test.seq())).forEach(test -> entries.add(entry(test)));
+        entries.addAll(conversation().entries());
+        if (!item.notes().isBlank()) {
+            entries.add(new Entry(
+                    Kind.CANDIDATE,
+                    new Moment(item.index(), round.endedAt().orElseGet(mock.app()::now), item.used()),
+                    item.notes()));
+        }
+        entries.sort(Comparator.comparing(entry -> entry.moment().at()));
+        return new Timeline(entries);
+    }
+
+    /// Without the versions of the code, and what's typed but not sent.
+    public Timeline conversation() {
+        List<Entry> entries = new ArrayList<>();
+        item.tests().forEach(test -> entries.add(entry(test)));
         ownRuns()
                 .forEach((seq, run) -> run.judgement()
                         .ifPresent(result ->
@@ -171,12 +185,6 @@ public final class ExerciseTimeline {
                 .filter(line -> !line.line().words().isBlank())
                 .forEach(line -> entries.add(
                         graded.contains(line) ? entry(line) : entry(line).asAside()));
-        if (!item.notes().isBlank()) {
-            entries.add(new Entry(
-                    Kind.CANDIDATE,
-                    new Moment(item.index(), round.endedAt().orElseGet(mock.app()::now), item.used()),
-                    item.notes()));
-        }
         entries.sort(Comparator.comparing(entry -> entry.moment().at()));
         return new Timeline(entries);
     }

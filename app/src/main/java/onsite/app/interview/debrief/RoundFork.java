@@ -26,7 +26,7 @@ record RoundFork(MockUserContext mock, RoundState round, Instant moment) {
 
     /// These are stored right after the message that caused them.
     private static final Set<Class<? extends MockEvent>> CONSEQUENCES =
-            Set.of(MockEvent.Stage.class, MockEvent.Confirmed.class, MockEvent.Withdrawn.class);
+            Set.of(MockEvent.Stage.class, MockEvent.Withdrawn.class);
 
     private Journal journal() {
         return mock.user().journal();
@@ -93,7 +93,7 @@ record RoundFork(MockUserContext mock, RoundState round, Instant moment) {
         if (event.body() instanceof MockEvent.Withdrawn) {
             return leadsUpToMessage(events, seq - 1);
         }
-        boolean isMessage = event.body() instanceof MockEvent.Asked || event.body() instanceof MockEvent.Approach;
+        boolean isMessage = event.body() instanceof MockEvent.Asked;
         boolean isReplaced = isMessage && round.items().stream().noneMatch(item -> item.hasMessage(seq));
         return isReplaced
                 || event.as(MockEvent.Notes.class)

@@ -87,13 +87,8 @@
     @for(var script : round.scripts())
     @if(script.item().index() == state.item() && script.coding().isPresent())
     <section aria-labelledby="approach-title">
-      <h2 id="approach-title">Approach</h2>
-      @if(script.coding().get().item().approach().isPresent())
-      <p class="asks">${script.coding().get().item().approach().get().text()}</p>
-      @if(!script.coding().get().item().approach().get().costs().time().isEmpty())<p class="hint-line">Time O(${script.coding().get().item().approach().get().costs().timeWords()})</p>@endif
-      @else
-      <p class="hint-line">Nothing yet.</p>
-      @endif
+      <h2 id="approach-title">Tests and runs</h2>
+      @if(script.coding().get().tests().isEmpty() && script.coding().get().runs().isEmpty())<p class="hint-line">Nothing yet.</p>@endif
       @if(!script.coding().get().tests().isEmpty())
       <h3>Tests</h3>
       <ul class="plain-list">

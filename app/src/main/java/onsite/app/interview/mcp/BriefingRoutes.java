@@ -23,6 +23,7 @@ import onsite.app.platform.web.RouteAccess;
 import onsite.app.platform.web.Routes;
 import onsite.debrief.DebriefRequest;
 import onsite.debrief.Reader;
+import onsite.interviewer.Interviewer;
 
 /// The routes that `onsite mcp` reads from. They're private to it.
 public final class BriefingRoutes implements Routes {
@@ -31,6 +32,7 @@ public final class BriefingRoutes implements Routes {
     /// How a request for a debrief begins.
     static final String REQUEST = "Follow this request";
 
+    private static final int INPUT_MAX = 20_000;
     private static final Duration MEASURING_MAX = Duration.ofSeconds(15);
 
     private final MockContext mocks;
@@ -46,6 +48,7 @@ public final class BriefingRoutes implements Routes {
     @Override
     public void addTo(RoutesConfig routes) {
         routes.get(PATH + "{id}", mocks.app().withUser(this::brief), RouteAccess.OWN_COMPUTER);
+        routes.post(PATH + "{id}/tools", mocks.app().withUser(this::runTool), RouteAccess.OWN_COMPUTER);
         routes.get(PATH + "{id}/reading", mocks.app().withUser(this::step), RouteAccess.OWN_COMPUTER);
         routes.post(PATH + "{id}/reading", mocks.app().withUser(this::takeReply), RouteAccess.OWN_COMPUTER);
     }
@@ -68,6 +71,14 @@ public final class BriefingRoutes implements Routes {
 
     private void brief(UserContext user, Context context) {
         respond(context, new RoundBriefer(mocks, designs, user, round(user, context), site(context)).briefing());
+    }
+
+    private void runTool(UserContext user, Context context) {
+        Interviewer interviewer = new RoundBriefer(mocks, designs, user, round(user, context), site(context))
+                .interviewer()
+                .orElseThrow(() -> Refusals.conflict("No tools", "This round has no interviewer right now."));
+        context.result(interviewer.run(
+                FormParams.field(context, "name"), FormParams.optionalText(context, "input", INPUT_MAX)));
     }
 
     /// The request for the debrief, or else the result.

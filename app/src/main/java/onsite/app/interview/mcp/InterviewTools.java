@@ -22,7 +22,6 @@ import onsite.app.platform.terminal.BadInputException;
 import onsite.exercise.KebabCaseEnum;
 import onsite.exercise.Language;
 import onsite.exercise.interview.Level;
-import onsite.rubrics.TurnRequest;
 
 /// The tools and the prompt of `onsite mcp`.
 record InterviewTools(
@@ -33,22 +32,20 @@ record InterviewTools(
         ToolCalls calls,
         RandomGenerator random) {
     static final String RULES = """
-        You hold a practice interview with Onsite. The person you're talking to is the candidate. Show them each \
-        question, and pass on every line that begins with "Interviewer" word for word. Pass each of their messages \
-        to `say` exactly as they wrote it, without improving it. Speak as the interviewer only through `turn`, \
-        so that Onsite can count your help, and never show the private notes, a solution or a grade of your own. When the \
-        interviewer has no more questions, or the candidate wants to go on, use the action next_question, and \
-        after the last question, end_round. It returns a request for the debrief: pass your reply to submit_reading, \
-        and show the candidate only what that returns. For help with an exercise outside a round, use `tutor`.\
+        You hold a practice interview with Onsite. The person you're talking to is the candidate, and each question \
+        comes with your brief. Show them the task, and pass on every line that begins with "Interviewer" word for \
+        word. Pass each of their messages to `say` exactly as they wrote it, with your reply, so that the transcript \
+        is whole. If you need a tool first, pass only their words, call `use_tool`, and then pass only your reply. \
+        Never show your notes, a tool's result, a solution or a grade of your own. When the candidate wants to go \
+        on, use the action next_question, and after the last question, end_round. It returns a request for the \
+        debrief: pass your reply to submit_reading, and show the candidate only what that returns. For help with an \
+        exercise outside a round, use `tutor`.\
         """;
 
     private static final List<String> ACTIONS = List.of(
             "next_question",
             "look",
-            "approach",
             "test",
-            "hint",
-            "complexity",
             "go",
             "estimate",
             "note",
@@ -60,14 +57,12 @@ record InterviewTools(
     private static final int SEEDS = 1_000_000;
 
     private static final Map<String, Object> ROUND = text("The id that start_round returned.");
-    private static final Map<String, Object> TURN =
-            text("Your decision about this message, as a JSON object: facts, say, help, topic, heard and moveOn, as"
-                    + " start_round explains.");
 
     List<SyncToolSpecification> tools() {
         return List.of(
                 startTool(),
                 sayTool(),
+                useTool(),
                 actTool(),
                 runTool(),
                 endTool(),
@@ -103,21 +98,33 @@ record InterviewTools(
         Map<String, Object> properties = Map.ofEntries(
                 Map.entry("round", ROUND),
                 Map.entry("words", text("The candidate's message, unchanged.")),
-                Map.entry("turn", TURN));
+                Map.entry("reply", text("What you say next as the interviewer. Leave it out to keep quiet.")));
         return tool(
                 "say",
-                "Records the candidate's message, and returns what the interviewer says.",
+                "Records the candidate's message, your reply, or both. Returns what's new in the round.",
                 properties,
-                List.of("round", "words"),
-                it -> interview.say(it.text("round"), it.text("words"), it.text("turn")));
+                List.of("round"),
+                it -> interview.say(it.text("round"), it.text("words"), it.text("reply")));
+    }
+
+    private SyncToolSpecification useTool() {
+        Map<String, Object> properties = Map.ofEntries(
+                Map.entry("round", ROUND),
+                Map.entry("name", text("One of the tools that the current question lists.")),
+                Map.entry("input", text("Leave it out unless the tool's description asks for one.")));
+        return tool(
+                "use_tool",
+                "Runs one of the interviewer's tools, such as the judge, a prepared hint or the simulator.",
+                properties,
+                List.of("round", "name"),
+                it -> interview.useTool(it.text("round"), it.text("name"), it.text("input")));
     }
 
     private SyncToolSpecification actTool() {
         Map<String, Object> properties = Map.ofEntries(
                 Map.entry("round", ROUND),
                 Map.entry("action", choice("What the candidate does.", ACTIONS)),
-                Map.entry("fields", text("The action's fields as a JSON object, in the candidate's words.")),
-                Map.entry("turn", TURN));
+                Map.entry("fields", text("The action's fields as a JSON object, in the candidate's words.")));
         return tool(
                 "act",
                 "Takes one of the actions that the current question lists. next_question goes on, and "
@@ -217,8 +224,7 @@ record InterviewTools(
                         given.text("level", Level.SENIOR.id()),
                         given.text("seed", String.valueOf(random.nextInt(SEEDS))))
                 : interview.startSingle(kind);
-        return RULES + "\n\nWith each message, pass this decision as `turn`:\n\n" + TurnRequest.rules() + "\n\n"
-                + round;
+        return RULES + "\n\n" + round;
     }
 
     SyncPromptSpecification prompt() {

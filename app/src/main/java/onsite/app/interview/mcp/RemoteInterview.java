@@ -21,24 +21,10 @@ import onsite.app.platform.text.RecordJson;
 final class RemoteInterview {
     private static final Pattern ROUND = Pattern.compile("(?:/interview/session/|[?&]round=)([\\w-]+)");
 
-    private static final int LOOKS_MAX = 40;
-
     /// The form behind each action.
     private static final Map<Kind, Map<String, String>> ACTIONS = Map.of(
             Kind.CODING,
-            Map.of(
-                    "approach",
-                    "/approach",
-                    "test",
-                    "/test",
-                    "hint",
-                    "/hint",
-                    "complexity",
-                    "/complexity",
-                    "extra_problem",
-                    "/extra"),
-            Kind.SCRIPTED,
-            Map.of("hint", "/hint"),
+            Map.of("test", "/test", "extra_problem", "/extra"),
             Kind.DESIGN,
             Map.of(
                     "go",
@@ -64,7 +50,7 @@ final class RemoteInterview {
     /// The rounds that the assistant has tried to end over unscored work.
     private final Set<String> warned = ConcurrentHashMap.newKeySet();
 
-    /// The rounds whose latest message opened the next question, which an app may then ask for, too.
+    /// The rounds in which a tool has just opened the next question, which an app may then ask for, too.
     private final Set<String> movedOn = ConcurrentHashMap.newKeySet();
 
     RemoteInterview(LocalServerClient server) {
@@ -99,7 +85,7 @@ final class RemoteInterview {
         return "The round's id is " + round + ".\n\n" + news(round);
     }
 
-    String say(String round, String words, String turn) {
+    String say(String round, String words, String reply) {
         RoundBriefing now = running(round);
         String form = switch (now.kind()) {
             case CODING, SCRIPTED -> "/ask";
@@ -107,17 +93,22 @@ final class RemoteInterview {
             case DESIGN -> "/say";
             case ELSEWHERE, OVER -> throw new BadInputException(now.setup());
         };
-        post(now, form, Map.of("text", words, "turn", turn));
-        if (briefing(round).item() == now.item()) {
-            movedOn.remove(round);
-        } else {
+        if (words.isBlank() && reply.isBlank()) {
+            throw new BadInputException("Pass the candidate's words, your reply, or both.");
+        }
+        movedOn.remove(round);
+        post(now, form, Map.of("text", words, "turn", reply));
+        return news(round);
+    }
+
+    String useTool(String round, String name, String input) {
+        RoundBriefing now = running(round);
+        String result = server.post(path(round) + "/tools", Map.of("name", name, "input", input))
+                .body();
+        if (briefing(round).item() != now.item()) {
             movedOn.add(round);
         }
-        // Each of these waits a few seconds for the judge.
-        for (int i = 0; i < LOOKS_MAX && briefing(round).reading(); i++) {
-            post(now, "/observe", Map.of());
-        }
-        return news(round);
+        return result + "\n\n" + news(round);
     }
 
     String act(String round, String action, Map<String, String> fields) {
@@ -216,9 +207,6 @@ final class RemoteInterview {
     private void post(RoundBriefing now, String form, Map<String, String> fields) {
         Map<String, String> all = new HashMap<>(fields);
         all.put("item", String.valueOf(now.item()));
-        if (form.equals("/hint")) {
-            all.put("once", "yes");
-        }
         server.post(now.forms() + form, all);
     }
 
@@ -266,7 +254,7 @@ final class RemoteInterview {
                         paragraphs(now.setup(), now.screen()).stream().filter(each -> !known.contains(each)),
                         lines.stream())
                 .collect(Collectors.joining("\n\n"));
-        return text.isEmpty() ? "Recorded. The interviewer says nothing new." : text;
+        return text.isEmpty() ? "Nothing else is new." : text;
     }
 
     private static List<String> paragraphs(String setup, String screen) {

@@ -1,7 +1,6 @@
 package onsite.app.interview.mcp;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -15,8 +14,7 @@ import onsite.app.platform.roundformats.Room;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.store.DraftKey;
-import onsite.exercise.ComplexityClass;
-import onsite.rubrics.TurnRequest;
+import onsite.interviewer.Interviewer;
 
 /// Describes a round for an assistant. Besides what the round's page shows, it has the interviewer's brief.
 ///
@@ -24,14 +22,9 @@ import onsite.rubrics.TurnRequest;
 record RoundBriefer(MockContext mocks, DesignRooms designs, UserContext user, RoundState round, String site) {
     private static final String CODING = """
             Actions:
-            - approach: text, time, space. The candidate's plan and its complexity, from the list below.
             - test: input, expected. A test of the candidate's own, written like the examples.
-            - hint: no fields. Only when the candidate asks for one; it counts against them.
-            - complexity: time, space. Once the code is accepted.
-            The candidate can run or submit at any time. What they say in the chat needs no action. Never write or fix the candidate's code.""";
+            The candidate can run or submit at any time. What they say in the chat needs no action.""";
 
-    private static final String BOUND =
-            " If the candidate states the best solution's bound with other variables, pass their expression instead.";
     private static final String TRACED =
             "\nIn this round, code can only be submitted. A test also needs the field trace: the candidate's own steps.";
     private static final String EXTRA =
@@ -43,9 +36,6 @@ record RoundBriefer(MockContext mocks, DesignRooms designs, UserContext user, Ro
     private static final String LOOK = """
             Actions:
             - look: no fields. Use it when they've submitted or moved on in the browser, to see what's new.""";
-
-    private static final String HINT =
-            "\n- hint: no fields. Only when the candidate asks for one; it counts against them.";
 
     private static final String DESIGN = """
             Actions:
@@ -70,10 +60,11 @@ record RoundBriefer(MockContext mocks, DesignRooms designs, UserContext user, Ro
         Optional<DesignRooms.Snapshot> design = designs.snapshot(user, item.room());
         if (design.isPresent()) {
             DesignRooms.Snapshot it = design.get();
-            return briefing(Kind.DESIGN, item.room(), setup(it.request(), DESIGN), it.lines(), it.screen());
+            return briefing(
+                    Kind.DESIGN, item.room(), it.request().statement() + "\n\n" + DESIGN, it.lines(), it.screen());
         }
         InterviewSnapshot talk = InterviewSnapshot.of(mocks, user, round).orElseThrow();
-        if (talk.request().isEmpty()) {
+        if (talk.interviewer().isEmpty()) {
             String elsewhere = "This exercise needs the browser. Ask the candidate to open " + site + round.address()
                     + ", and to tell you when they're done.";
             return briefing(Kind.ELSEWHERE, round.address(), elsewhere, List.of(), "");
@@ -81,43 +72,34 @@ record RoundBriefer(MockContext mocks, DesignRooms designs, UserContext user, Ro
         List<String> lines = talk.lines().stream()
                 .map(line -> (line.candidate() ? RoundBriefing.CANDIDATE : "Interviewer: ") + line.text())
                 .toList();
-        TurnRequest request = talk.request().get();
+        Interviewer interviewer = talk.interviewer().get();
         if (item.isProblem()) {
-            String actions = talk.starters() + "\n\n" + CODING + (item.plan().traced() ? TRACED : "")
-                    + "\nComplexities: " + ComplexityClass.notations() + "." + BOUND;
-            String offer = InterviewSnapshot.offersExtra(mocks, user, round) ? EXTRA : "";
-            return briefing(Kind.CODING, round.address(), setup(request, actions), lines, offer);
-        }
-        if (mocks.formats().script(item.plan()).isPresent()) {
+            String actions = talk.starters() + "\n\n" + CODING + (item.plan().traced() ? TRACED : "");
+            String offer = InterviewSnapshot.offersExtra(mocks, user, round) ? "\n\n" + EXTRA : "";
             return briefing(
-                    Kind.SCRIPTED,
-                    round.address(),
-                    setup(request, browserActions(item, request)),
-                    lines,
-                    work(request));
+                    Kind.CODING, round.address(), setup(interviewer, actions), lines, interviewer.now() + offer);
         }
-        return briefing(Kind.QUESTION, round.address(), setup(request, ""), lines, "");
+        boolean isScripted = mocks.formats().script(item.plan()).isPresent();
+        return briefing(
+                isScripted ? Kind.SCRIPTED : Kind.QUESTION,
+                round.address(),
+                setup(interviewer, isScripted ? browserActions(item) : ""),
+                lines,
+                interviewer.now());
     }
 
-    private String browserActions(RoundExerciseState item, TurnRequest request) {
+    /// Empty once the round is over, and for an exercise that needs the browser.
+    Optional<Interviewer> interviewer() {
+        return InterviewSnapshot.of(mocks, user, round).flatMap(InterviewSnapshot::interviewer);
+    }
+
+    private String browserActions(RoundExerciseState item) {
         String where = mocks.formats().room(item.plan()) instanceof Room.OwnPage page
                 ? """
             Ask the candidate to open that page now, and to press "%s": they work there, and talk to you here. \
             They have to finish on that page before you call end_round.""".formatted(page.button())
                 : IN_EDITOR;
-        return "The exercise is at " + site + round.address() + ". " + where + "\n\n" + LOOK
-                + (request.notes().containsKey("hints") ? HINT : "");
-    }
-
-    /// One paragraph, so that the assistant gets all of it after a change.
-    private static String work(TurnRequest request) {
-        if (request.work().isBlank()) {
-            return "";
-        }
-        return request.work()
-                .lines()
-                .map(line -> "> " + line)
-                .collect(Collectors.joining("\n", "The work on the candidate's screen. Don't repeat it:\n", ""));
+        return "The exercise is at " + site + round.address() + ". " + where + "\n\n" + LOOK;
     }
 
     private RoundBriefing briefing(Kind kind, String forms, String setup, List<String> lines, String screen) {
@@ -132,7 +114,6 @@ record RoundBriefer(MockContext mocks, DesignRooms designs, UserContext user, Ro
                 screen,
                 draft(),
                 nextRound(),
-                InterviewSnapshot.isReading(mocks, user, round),
                 InterviewSnapshot.stage(mocks, user, round),
                 kind == Kind.SCRIPTED && InterviewSnapshot.hasUnscoredWork(mocks, user, round));
     }
@@ -145,7 +126,7 @@ record RoundBriefer(MockContext mocks, DesignRooms designs, UserContext user, Ro
                 .orElse("");
     }
 
-    private String setup(TurnRequest request, String actions) {
+    private String setup(Interviewer interviewer, String actions) {
         String head = "%s, question %d of %d, about %d minutes. The candidate can follow along at %s."
                 .formatted(
                         round.plan().title(),
@@ -153,32 +134,12 @@ record RoundBriefer(MockContext mocks, DesignRooms designs, UserContext user, Ro
                         round.items().size(),
                         round.items().get(round.item()).plan().minutes(),
                         site + round.address());
-        return Stream.of(
-                        head,
-                        request.statement(),
-                        list("Prepared questions, by FACT_ID. Don't show them:", request.facts()),
-                        list("Topics, by TOPIC_ID. Don't show them:", request.topics()),
-                        list("Take notes on these, by LISTEN_ID (listenFor):", request.listenFor()),
-                        notes(request),
-                        actions)
+        String tools = interviewer.tools().stream()
+                .map(tool -> "\n- " + tool.name() + ": " + tool.usage())
+                .collect(Collectors.joining("", "Your tools, through use_tool:", ""));
+        return Stream.of(head, interviewer.briefing().text(), tools, actions)
                 .filter(part -> !part.isEmpty())
                 .collect(Collectors.joining("\n\n"));
-    }
-
-    /// One paragraph each, because the assistant is only told about paragraphs that have changed.
-    private static String notes(TurnRequest request) {
-        return request.notes().entrySet().stream()
-                .map(each ->
-                        "Private, " + each.getKey() + ": " + each.getValue().replaceAll("\n{2,}", "\n"))
-                .collect(Collectors.joining("\n\n"));
-    }
-
-    private static String list(String title, Map<String, String> items) {
-        return items.isEmpty()
-                ? ""
-                : items.entrySet().stream()
-                        .map(each -> "\n- " + each.getKey() + ": " + each.getValue())
-                        .collect(Collectors.joining("", title, ""));
     }
 
     private Optional<RoundBriefing.Code> draft() {

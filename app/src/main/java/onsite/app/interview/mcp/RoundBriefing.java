@@ -13,7 +13,6 @@ import onsite.exercise.KebabCaseEnum;
 /// @param screen what else the candidate sees; may be empty
 /// @param draft the code in Onsite's editor
 /// @param nextRound the path that starts the next round of its loop; empty if there is none
-/// @param reading whether the interviewer is waiting for the judge
 /// @param stage of the current exercise, such as its level
 /// @param unscored whether the candidate has work in the browser that they haven't submitted or finished
 record RoundBriefing(
@@ -27,7 +26,6 @@ record RoundBriefing(
         String screen,
         Optional<Code> draft,
         String nextRound,
-        boolean reading,
         int stage,
         boolean unscored) {
     static final String CANDIDATE = "Candidate: ";

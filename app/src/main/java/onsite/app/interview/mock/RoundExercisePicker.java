@@ -166,7 +166,7 @@ public record RoundExercisePicker(InterviewContent content, UserContext user, Ra
                 .findFirst();
     }
 
-    private Optional<Company> targetCompany() {
+    public Optional<Company> targetCompany() {
         return target().flatMap(StoredInterviewTarget::company).flatMap(user.interviews()::company);
     }
 

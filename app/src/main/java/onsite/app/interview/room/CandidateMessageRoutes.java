@@ -3,35 +3,30 @@ package onsite.app.interview.room;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import io.javalin.http.HttpStatus;
-import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
-import onsite.app.interview.conversation.InterviewerTurn;
+import java.util.StringJoiner;
+import java.util.function.Consumer;
+import onsite.app.interview.conversation.InterviewConversation;
 import onsite.app.interview.mock.AnswerDrafts;
 import onsite.app.interview.mock.MockContext;
 import onsite.app.interview.mock.MockFormFields;
 import onsite.app.interview.mock.MockUserContext;
 import onsite.app.interview.mock.RoundExerciseRequest;
+import onsite.app.platform.modelclient.InterviewerSeat;
 import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.rounds.MockEvent;
-import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.web.Routes;
-import onsite.exercise.InterviewerNotes.Question;
-import onsite.interviewer.CandidateMessage;
-import onsite.interviewer.ComplexityClaim;
-import onsite.interviewer.Costs;
-import onsite.interviewer.DialogueAct;
-import onsite.interviewer.Topic;
-import onsite.interviewer.Utterance;
-import onsite.interviewer.WorkMessage;
+import onsite.interviewer.Brief;
+import onsite.interviewer.Interviewer;
+import onsite.interviewer.Narrator;
+import onsite.interviewer.Reply;
 
-/// Routes for the candidate's messages to the interviewer: questions, explanations, approaches and answers.
+/// Routes for the candidate's side of the conversation: messages, and the buttons of a guided round. A message is
+/// stored at once, and a model replies in the background.
 final class CandidateMessageRoutes implements Routes {
     /// Enough for somebody who talks through a whole round.
     private static final int MESSAGES_MAX = 500;
-
-    private static final String TOO_LATE = "You can only correct your latest message. Send it again instead.";
 
     private final MockContext mocks;
 
@@ -41,115 +36,104 @@ final class CandidateMessageRoutes implements Routes {
 
     @Override
     public void addTo(RoutesConfig routes) {
-        routes.post(RoundActionRoutes.PATH + "ask", RoundExerciseRequest.form(mocks, CandidateMessageRoutes::ask));
-        routes.post(RoundActionRoutes.PATH + "hint", RoundExerciseRequest.form(mocks, CandidateMessageRoutes::hint));
-        routes.post(
-                RoundActionRoutes.PATH + "approach",
-                RoundExerciseRequest.form(mocks, CandidateMessageRoutes::approach));
-        routes.post(
-                RoundActionRoutes.PATH + "answer", RoundExerciseRequest.form(mocks, CandidateMessageRoutes::answer));
-        routes.post(
-                RoundActionRoutes.PATH + "complexity",
-                RoundExerciseRequest.form(mocks, CandidateMessageRoutes::complexity));
+        post(routes, "ask", CandidateMessageRoutes::ask);
+        post(routes, "answer", CandidateMessageRoutes::answer);
+        post(routes, "approach", CandidateMessageRoutes::approach);
+        post(routes, "hint", CandidateMessageRoutes::hint);
+        post(routes, "probe", CandidateMessageRoutes::probe);
+        post(routes, "check", CandidateMessageRoutes::check);
         routes.post(RoundActionRoutes.PATH + "observe", mocks.withUser(CandidateMessageRoutes::observe));
     }
 
+    private void post(RoutesConfig routes, String action, Consumer<RoundExerciseRequest> handler) {
+        routes.post(RoundActionRoutes.PATH + action, RoundExerciseRequest.form(mocks, handler));
+    }
+
+    /// Takes a message, or the number of a prepared question.
     private static void ask(RoundExerciseRequest request) {
-        Map<Integer, Question> questions = request.brief().facts();
-        Context context = request.context();
+        Brief brief = request.brief();
+        if (request.context().formParam("question") == null) {
+            hear(request, text(request, "a message"));
+            reply(request);
+            return;
+        }
         checkLimit(request);
-        if (context.formParam("correct") != null) {
-            correct(request, MockFormFields.number(context, "correct"));
-        } else if (context.formParam("question") == null) {
-            new InterviewerTurn(request).replyTo(message(context));
-        } else {
-            int number = MockFormFields.number(context, "question");
-            if (!questions.containsKey(number)) {
-                throw Refusals.notFound("Not found", "There is no question " + number + ".");
+        int number = MockFormFields.number(request.context(), "question");
+        if (!brief.facts().containsKey(number)) {
+            throw Refusals.notFound("Not found", "There is no question " + number + ".");
+        }
+        ExerciseTalk.of(request).answer(brief, number);
+    }
+
+    /// With the field `notes`, the text comes from the page's box, whose content is saved as the notes.
+    private static void answer(RoundExerciseRequest request) {
+        request.question();
+        Context context = request.context();
+        String text = text(request, "your answer");
+        boolean fromNotes = context.formParam("notes") != null
+                && context.formParam("spoken") == null
+                && context.formParam("correct") == null;
+        request.mock().user().journal().inTransaction(() -> {
+            hear(request, text);
+            if (fromNotes) {
+                emptyBox(request, text);
             }
-            new InterviewerTurn(request).answer(number);
+        });
+        reply(request);
+    }
+
+    /// An app may only pass on its own words.
+    private static String text(RoundExerciseRequest request, String what) {
+        return isFromApp(request)
+                ? MockFormFields.text(request.context(), "text")
+                : MockFormFields.required(request.context(), "text", what);
+    }
+
+    /// An app always sends this field, if only empty.
+    private static boolean isFromApp(RoundExerciseRequest request) {
+        return request.context().formParam("turn") != null;
+    }
+
+    /// With the field `correct`, the text replaces the latest message, which has that number.
+    private static void hear(RoundExerciseRequest request, String text) {
+        checkLimit(request);
+        Context context = request.context();
+        if (context.formParam("correct") != null) {
+            int seq = MockFormFields.number(context, "correct");
+            if (request.item().latestAsked().filter(each -> each.seq() == seq).isEmpty()) {
+                throw Refusals.conflict("Too late", "You can only correct your latest message. Send it again instead.");
+            }
+            request.add(new MockEvent.Withdrawn(request.index(), seq));
+        }
+        if (!text.isEmpty()) {
+            ExerciseTalk.of(request).hear(text, context.formParam("spoken") != null);
         }
     }
 
-    private static CandidateMessage message(Context context) {
-        return CandidateMessage.of(MockFormFields.required(context, "text", "a question"));
-    }
-
     private static void checkLimit(RoundExerciseRequest request) {
-        if (request.item().asked().size() + request.item().approaches().size() >= MESSAGES_MAX) {
+        if (request.item().asked().size() >= MESSAGES_MAX) {
             throw Refusals.conflict("Too many messages", "You can send up to " + MESSAGES_MAX + " messages.");
         }
     }
 
-    /// Replaces the latest message with the field `text`. Without that, it turns a question into an explanation, or
-    /// back.
-    private static void correct(RoundExerciseRequest request, int seq) {
-        RoundExerciseState item = request.item();
-        if (seq != item.latestSeq() || !item.reply(seq).correctable()) {
-            throw Refusals.conflict("Too late", TOO_LATE);
-        }
-        Optional<RoundExerciseState.Asked> asked = item.latestAsked();
-        String text = asked.map(RoundExerciseState.Asked::text)
-                .orElseGet(() -> item.approaches().getLast().text());
-        boolean wasQuestion = asked.filter(each -> each.intent().asks()).isPresent();
-        CandidateMessage corrected = request.context().formParam("text") != null
-                ? message(request.context())
-                : CandidateMessage.of(text).as(wasQuestion ? DialogueAct.STATEMENT : DialogueAct.QUESTION);
-        request.add(new MockEvent.Withdrawn(request.index(), seq));
-        new InterviewerTurn(request.reloaded()).replyTo(corrected);
-    }
-
-    /// The page calls this now and then, so that the interviewer can speak up. Responds with 204 if it didn't.
-    /// The field `quiet` says that the candidate has stopped speaking.
-    private static void observe(MockUserContext mock, Context context) {
-        RoundState round = mock.round(context);
-        Optional<RoundExerciseState> item = round.current();
-        if (!round.ended()
-                && item.isPresent()
-                && new InterviewerTurn(new RoundExerciseRequest(context, mock, round, item.get()))
-                        .interject(context.formParam("quiet") != null)) {
-            context.redirect(round.address(), HttpStatus.SEE_OTHER);
-        } else {
-            context.status(HttpStatus.NO_CONTENT);
+    /// Speech gets its reply once the candidate is quiet.
+    private static void reply(RoundExerciseRequest request) {
+        var talk = ExerciseTalk.of(request);
+        if (isFromApp(request)) {
+            talk.sayAs(InterviewerSeat.APP, Interviewer.spoken(MockFormFields.text(request.context(), "turn")));
+        } else if (request.context().formParam("spoken") == null) {
+            startTurn(talk);
         }
     }
 
-    /// With the field `notes`, the text comes from the page's box, whose content is saved as the notes. It stays
-    /// there until the answer is stored, because the round may end while a model thinks.
-    private static void answer(RoundExerciseRequest request) {
-        request.question();
-        Context context = request.context();
-        checkLimit(request);
-        String text = context.formParam("aloud") == null
-                ? MockFormFields.required(context, "text", "your answer")
-                : MockFormFields.text(context, "text");
-        boolean spoken = context.formParam("spoken") != null;
-        if (context.formParam("correct") != null) {
-            int seq = MockFormFields.number(context, "correct");
-            if (request.item().latestAsked().filter(each -> each.seq() == seq).isEmpty()) {
-                throw Refusals.conflict("Too late", TOO_LATE);
-            }
-            boolean listening = request.item()
-                    .reply(seq)
-                    .spoken()
-                    .filter(it -> it.topic() instanceof Topic.Unfinished)
-                    .isPresent();
-            request.add(new MockEvent.Withdrawn(request.index(), seq));
-            new InterviewerTurn(request.reloaded()).hear(Utterance.of(text, listening));
-            return;
-        }
-        boolean fromNotes = context.formParam("notes") != null && !spoken;
-        if (fromNotes) {
-            request.add(new MockEvent.Notes(request.index(), text));
-        }
-        new InterviewerTurn(request).hear(Utterance.of(text, spoken));
-        if (fromNotes) {
-            emptyBox(request, text);
-        }
+    /// @return false if there's no model, or a friend interviews
+    private static boolean startTurn(ExerciseTalk talk) {
+        return !talk.mock().isWithFriend(talk.round()) && talk.seat().takeTurn(new ExerciseInterviewer(talk));
     }
 
-    /// Leaves alone what was typed while the interviewer thought.
+    /// Leaves alone what was typed since. The sent text replaces an earlier draft of it.
     private static void emptyBox(RoundExerciseRequest request, String sent) {
+        request.add(new MockEvent.Notes(request.index(), sent));
         if (request.reloaded().item().notes().equals(sent)) {
             request.mock()
                     .user()
@@ -163,41 +147,81 @@ final class CandidateMessageRoutes implements Routes {
         }
     }
 
-    /// An app passes on the request for a hint, and then takes the action, too. With the field `once`, that's one hint.
+    /// The fields become one message.
+    private static void approach(RoundExerciseRequest request) {
+        request.brief();
+        var message = new StringJoiner("\n");
+        addField(message, "", MockFormFields.text(request.context(), "text"));
+        addField(message, "Time: ", MockFormFields.text(request.context(), "time"));
+        addField(message, "Space: ", MockFormFields.text(request.context(), "space"));
+        if (message.length() == 0) {
+            throw Refusals.invalid("Something is missing", "Write your approach or its complexity first.");
+        }
+        hear(request, message.toString());
+        reply(request);
+    }
+
+    private static void addField(StringJoiner message, String label, String value) {
+        if (!value.isEmpty()) {
+            message.add(label + value);
+        }
+    }
+
     private static void hint(RoundExerciseRequest request) {
-        RoundExerciseState item = request.item();
-        boolean justGiven = item.hints().stream().anyMatch(hint -> hint.given() && hint.seq() == item.latestSeq());
-        if (justGiven && request.context().formParam("once") != null) {
+        int hints = request.brief().hints().size();
+        var talk = ExerciseTalk.of(request);
+        int next = talk.nextHint()
+                .orElseThrow(() -> Refusals.conflict("No more hints", "You've seen all " + hints + " hints."));
+        talk.giveHint(next, false);
+    }
+
+    private static void probe(RoundExerciseRequest request) {
+        var talk = ExerciseTalk.of(request);
+        talk.nextProbe().ifPresent(talk::say);
+    }
+
+    private static void check(RoundExerciseRequest request) {
+        var talk = ExerciseTalk.of(request);
+        if (!talk.canCheck() || request.round().paused()) {
+            throw Refusals.conflict("Not now", "The judge can't check this exercise right now.");
+        }
+        Reply result = Narrator.check(talk.check(), request.brief().agenda());
+        talk.reloaded().ifPresent(now -> now.say(result));
+    }
+
+    /// The page calls this now and then, so that the interviewer can speak up, and to follow a reply that's arriving.
+    /// Responds with 204 if nothing has changed.
+    private static void observe(MockUserContext mock, Context context) {
+        RoundState round = mock.round(context);
+        Optional<ExerciseTalk> talk =
+                round.current().filter(_ -> !round.ended()).map(item -> new ExerciseTalk(mock, round, item));
+        if (talk.isPresent() && talk.get().seat().stream(context)) {
             return;
         }
-        int hints = request.brief().hints().size();
-        int next = request.brief()
-                .nextHint(request.item()::hasHint)
-                .orElseThrow(() -> Refusals.conflict("No more hints", "You've seen all " + hints + " hints."));
-        request.add(new MockEvent.Hint(request.index(), OptionalInt.of(next), false));
-    }
-
-    /// For corrections on the page, and for `onsite mcp`. The complexity comes in fields of its own.
-    private static void approach(RoundExerciseRequest request) {
-        Context context = request.context();
-        Costs time = MockFormFields.text(context, "time").isEmpty() ? Costs.NONE : MockFormFields.time(request);
-        Costs space = MockFormFields.text(context, "space").isEmpty() ? Costs.NONE : MockFormFields.space(request);
-        Costs costs = time.updatedBy(space);
-        String text = MockFormFields.text(context, "text");
-        var wording = new CandidateMessage(
-                text, DialogueAct.STATEMENT, !text.isBlank(), new ComplexityClaim(costs.time(), costs.space(), ""));
-        new InterviewerTurn(request).replyTo(WorkMessage.entered(wording, costs, !text.isBlank()));
-    }
-
-    private static void complexity(RoundExerciseRequest request) {
-        Costs costs = MockFormFields.time(request).updatedBy(MockFormFields.space(request));
-        if (request.mock().brief(request.round(), request.item()).isPresent()
-                && (request.item().approach().isPresent() || !request.mock().isWithFriend(request.round()))) {
-            new InterviewerTurn(request)
-                    .replyTo(WorkMessage.entered(
-                            CandidateMessage.of("My code takes " + costs.sentence()), costs, false));
+        if (talk.isPresent() && speakUp(talk.get())) {
+            context.redirect(round.address(), HttpStatus.SEE_OTHER);
         } else {
-            request.add(new MockEvent.Complexity(request.index(), costs));
+            context.status(HttpStatus.NO_CONTENT);
         }
+    }
+
+    /// @return whether the interviewer did
+    private static boolean speakUp(ExerciseTalk talk) {
+        if (talk.round().paused()
+                || talk.item().plan().assessed()
+                || talk.mock().isWithFriend(talk.round())
+                || talk.seat().isSpeaking()) {
+            return false;
+        }
+        InterviewConversation conversation = talk.conversation();
+        Optional<Reply> clock = Narrator.clock(talk.left(), conversation.transcript());
+        clock.ifPresent(talk::say);
+        boolean seemsStuck = clock.isEmpty()
+                && talk.left().isPositive()
+                && !conversation.isExhausted()
+                && !conversation.isModelDown()
+                && ExerciseInterviewer.quiet(talk).compareTo(ExerciseInterviewer.QUIET_MAX) >= 0;
+        boolean isDue = !conversation.isHeldByApp() && (conversation.hasNews() || seemsStuck);
+        return (isDue && startTurn(talk)) || clock.isPresent();
     }
 }

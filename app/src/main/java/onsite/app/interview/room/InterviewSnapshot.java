@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import onsite.app.interview.conversation.InterviewConversation;
-import onsite.app.interview.conversation.Situations;
 import onsite.app.interview.mock.CandidateWork;
 import onsite.app.interview.mock.CodingView;
 import onsite.app.interview.mock.MockContext;
@@ -13,17 +12,17 @@ import onsite.app.platform.context.UserContext;
 import onsite.app.platform.context.Workspace;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.submissions.InitialEditorCode;
-import onsite.rubrics.TurnRequest;
+import onsite.interviewer.Interviewer;
 
 /// The current exercise of a round as plain text, for an app that holds the interview.
 ///
 /// @param item its index in the round
-/// @param request as it stands, without a new message; empty unless the exercise has a script or is a question
+/// @param interviewer empty unless the exercise has a script or is a question
 /// @param lines in order
 /// @param starters a coding problem's starter code in each language; otherwise empty
 /// @param entrance the POST URL that starts the exercise on its own page, if it has one and hasn't begun
 public record InterviewSnapshot(
-        int item, Optional<TurnRequest> request, List<Message> lines, String starters, Optional<String> entrance) {
+        int item, Optional<Interviewer> interviewer, List<Message> lines, String starters, Optional<String> entrance) {
     /// @param candidate whether the candidate said it, and not the interviewer
     /// @param text what the page shows; may be Markdown
     public record Message(boolean candidate, String text) {}
@@ -38,7 +37,7 @@ public record InterviewSnapshot(
         return round.current()
                 .map(item -> new InterviewSnapshot(
                         item.index(),
-                        new Situations(mock, round, item).request(),
+                        new ExerciseInterviewer(new ExerciseTalk(mock, round, item)).interviewer(),
                         InterviewConversation.of(mock, round, item).lines().stream()
                                 .map(line ->
                                         new Message(line.mine(), line.line().words()))
@@ -64,15 +63,6 @@ public record InterviewSnapshot(
                         ? new CandidateWork(mocks.user(user), round, item).isUnsubmitted()
                         : item.result().isEmpty())
                 .isPresent();
-    }
-
-    /// Whether the interviewer is waiting for the judge.
-    public static boolean isReading(MockContext mocks, UserContext user, RoundState round) {
-        return !round.ended()
-                && round.current()
-                        .filter(item -> InterviewConversation.of(mocks.user(user), round, item)
-                                .isReading())
-                        .isPresent();
     }
 
     private static String starters(CodingView coding) {

@@ -7,7 +7,8 @@ import onsite.localmodels.questions.StatementSentenceAnswers;
 
 /// The view model of the box in which the candidate talks to an interviewer who has a script.
 public record MessageBoxView(Brief brief, RoundExerciseState item) {
-    public record Suggestion(int number, String question) {}
+    /// @param keywords what a search looks through
+    public record Suggestion(int number, String question, String keywords) {}
 
     public boolean hasHintsLeft() {
         return brief.nextHint(item::hasHint).isPresent();
@@ -17,7 +18,11 @@ public record MessageBoxView(Brief brief, RoundExerciseState item) {
     public List<Suggestion> suggestions() {
         return brief.facts().entrySet().stream()
                 .filter(fact -> !StatementSentenceAnswers.isQuote(fact.getKey()) && !item.hasAsked(fact.getKey()))
-                .map(fact -> new Suggestion(fact.getKey(), fact.getValue().question()))
+                .map(fact -> new Suggestion(
+                        fact.getKey(),
+                        fact.getValue().question(),
+                        fact.getValue().question() + " "
+                                + String.join(" ", fact.getValue().phrasings())))
                 .toList();
     }
 

@@ -16,7 +16,6 @@ import onsite.app.interview.mock.RoundExerciseRequest;
 import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.rounds.CandidateTestChecker;
 import onsite.app.platform.rounds.MockEvent;
-import onsite.app.platform.rounds.RoundObservations;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.web.RepeatedForms;
 import onsite.app.platform.web.Routes;
@@ -33,9 +32,7 @@ public record RoundActionRoutes(MockContext mocks) implements Routes {
         routes.post(PATH + "stage", onItem(this::stage));
         routes.post(PATH + "item", onItem(request -> new MockEvent.Moved(request.index())));
         new CandidateMessageRoutes(mocks).addTo(routes);
-        routes.post(PATH + "test", RoundExerciseRequest.form(mocks, this::addTest));
-        routes.post(PATH + "confirm", onItem(RoundActionRoutes::confirm));
-        routes.post(PATH + "dismiss", onItem(RoundActionRoutes::dismiss));
+        routes.post(PATH + "test", onItem(this::test));
         new AnswerDraftRoutes(mocks).addTo(routes);
         routes.post(PATH + "pause", onClock(new MockEvent.Paused(OptionalInt.empty())));
         routes.post(PATH + "resume", onClock(new MockEvent.Resumed(OptionalInt.empty())));
@@ -79,33 +76,6 @@ public record RoundActionRoutes(MockContext mocks) implements Routes {
             throw Refusals.conflict("Last stage", "There is no stage after this one.");
         }
         return new MockEvent.Stage(request.index(), next);
-    }
-
-    /// The field `upTo` keeps a stale page from confirming what it didn't show.
-    private static MockEvent confirm(RoundExerciseRequest request) {
-        int upTo = request.context().formParam("upTo") == null
-                ? request.item().latestSeq()
-                : MockFormFields.number(request.context(), "upTo");
-        return new MockEvent.Confirmed(request.index(), upTo);
-    }
-
-    private static MockEvent dismiss(RoundExerciseRequest request) {
-        int message = MockFormFields.number(request.context(), "message");
-        int index = MockFormFields.number(request.context(), "index");
-        Optional<RoundObservations.Entry> entry = request.item().observations().find(message, index);
-        if (entry.isPresent() && !request.item().mayDismiss(entry.get())) {
-            throw Refusals.conflict("Too late", "You can't remove this now that your code has been judged.");
-        }
-        return new MockEvent.Dismissed(request.index(), message, index);
-    }
-
-    /// With the fields `message` and `index`, the test replaces a dry run.
-    private void addTest(RoundExerciseRequest request) {
-        MockEvent test = test(request);
-        if (request.context().formParam("message") != null) {
-            request.add(dismiss(request));
-        }
-        request.add(test);
     }
 
     private MockEvent test(RoundExerciseRequest request) {

@@ -6,9 +6,7 @@ import io.javalin.http.Context;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import onsite.app.interview.conversation.CodingStage;
-import onsite.app.interview.conversation.InterviewerTurn;
 import onsite.app.interview.mock.MockContext;
 import onsite.app.interview.mock.MockFormFields;
 import onsite.app.interview.mock.MockUserContext;
@@ -18,19 +16,14 @@ import onsite.app.platform.context.UserContext;
 import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.rounds.MockEvent;
 import onsite.app.platform.rounds.RoundExerciseState;
-import onsite.app.platform.rounds.RoundObservations;
 import onsite.app.platform.rounds.RoundPlan;
 import onsite.app.platform.rounds.RoundState;
-import onsite.app.platform.rounds.StoredObservation;
 import onsite.app.platform.store.DraftKey;
 import onsite.app.platform.store.SubmissionId;
 import onsite.app.platform.submissions.DraftRequestHandler;
 import onsite.app.platform.text.RecordJson;
 import onsite.app.platform.web.RequestBody;
 import onsite.app.platform.web.Routes;
-import onsite.coach.mock.StatedCost;
-import onsite.coach.mock.TargetComplexity;
-import onsite.exercise.ComplexityClass;
 import onsite.exercise.Language;
 import onsite.exercise.Submission;
 import onsite.exercise.TestScope;
@@ -118,9 +111,6 @@ public record RoundCodeRoutes(MockContext mocks) implements Routes {
             throw Refusals.conflict(
                     "Can't run code", "You can't run code in this round. Trace a test by hand, and then submit.");
         }
-        if (request.mock().isWithFriend(request.round())) {
-            requireApproachAndTest(request);
-        }
         List<String> inputs = item.tests().stream()
                 .map(RoundExerciseState.OwnTest::input)
                 .distinct()
@@ -128,15 +118,7 @@ public record RoundCodeRoutes(MockContext mocks) implements Routes {
         TestScope tried = inputs.isEmpty() ? new TestScope.Samples() : new TestScope.Custom(inputs);
         TestScope scope = ownTests ? tried : new TestScope.All();
         MockUserContext mock = request.mock();
-        // The judge would mistake a time per call for the total, and would confirm O(n log k) as O(n log n).
-        boolean perCall = mock.problem(item)
-                .filter(each -> TargetComplexity.of(each).perCall())
-                .isPresent();
-        Optional<ComplexityClass> stated = item.stated()
-                .statedTime()
-                .filter(time -> !perCall && time.isPlain())
-                .map(StatedCost::growth);
-        Submission code = MockFormFields.submission(item, language, source).withStatedTime(stated);
+        Submission code = MockFormFields.submission(item, language, source);
         List<String> traced = ownTests ? List.of() : tracedInputs(item);
         if (!traced.isEmpty()) {
             // The score needs to know whether the traced tests expect the right answers. Earlier code may not
@@ -158,31 +140,16 @@ public record RoundCodeRoutes(MockContext mocks) implements Routes {
         context.status(202).contentType("application/json").result(RecordJson.write(Map.of("id", id.text())));
     }
 
-    private static void requireApproachAndTest(RoundExerciseRequest request) {
-        if (request.item().approach().isEmpty()) {
-            new InterviewerTurn(request).askForApproach();
-            throw Refusals.conflict("No approach yet", "First tell the interviewer how your code works.");
-        }
-        if (!request.item().mayRun()) {
-            new InterviewerTurn(request).askForTest();
-            throw Refusals.conflict("No test yet", "First add a test with the answer you expect.");
-        }
-    }
-
-    /// The inputs that the candidate went through by hand, with proposals that they may still confirm.
+    /// The inputs that the candidate went through by hand.
     private static List<String> tracedInputs(RoundExerciseState item) {
         if (!item.plan().traced() && !item.submissions().isEmpty()) {
             return List.of();
         }
-        Stream<String> tests = item.tests().stream()
+        return item.tests().stream()
                 .filter(test -> item.plan().traced() || !test.trace().isEmpty())
-                .map(RoundExerciseState.OwnTest::input);
-        Stream<String> dryRuns = item.observations()
-                .about(StoredObservation.About.DRY_RUN)
-                .map(RoundObservations.Entry::noted)
-                .filter(StoredObservation::isComplete)
-                .map(StoredObservation::value);
-        return Stream.concat(tests, dryRuns).distinct().toList();
+                .map(RoundExerciseState.OwnTest::input)
+                .distinct()
+                .toList();
     }
 
     /// Once the code is accepted, the interviewer moves on.

@@ -1,11 +1,9 @@
 package onsite.app.interview.room;
 
-import java.util.List;
 import java.util.Optional;
 import onsite.app.interview.conversation.InterviewConversation;
 import onsite.app.interview.mock.CandidateWork;
 import onsite.app.interview.mock.CodingView;
-import onsite.app.interview.mock.HeardView;
 import onsite.app.interview.mock.MockUserContext;
 import onsite.app.interview.mock.QuestionView;
 import onsite.app.interview.mock.RoundTimer;
@@ -19,9 +17,6 @@ import onsite.app.platform.rounds.RoundState;
 /// @param counts whether the round would count if it ended now
 /// @param unsubmitted whether the latest code of some exercise has no verdict
 /// @param room the POST URL that starts the exercise on its own page; empty if it has none
-/// @param notes what the interviewer noted, for each exercise
-/// @param model the name of the model in Setup
-/// @param whyBuiltIn why that model isn't the one who talks, as a sentence
 public record RoundInProgressView(
         RoundState round,
         RoundTimer timer,
@@ -35,9 +30,7 @@ public record RoundInProgressView(
         Optional<CodingView> coding,
         Optional<QuestionView> question,
         Optional<InterviewConversation> conversation,
-        List<HeardView> notes,
-        Optional<String> model,
-        Optional<String> whyBuiltIn) {
+        Optional<TalkView> talk) {
 
     static RoundInProgressView of(MockUserContext mock, RoundState round) {
         Optional<RoundExerciseState> current = round.current();
@@ -55,21 +48,8 @@ public record RoundInProgressView(
                 current.filter(item -> !item.isProblem()).map(item -> QuestionView.of(mock, round, item)),
                 current.filter(item -> !item.plan().assessed())
                         .map(item -> InterviewConversation.of(mock, round, item)),
-                round.items().stream()
-                        .map(item -> HeardView.of(mock, round, item))
-                        .toList(),
-                mock.app().model(mock.user()).interviewerName(),
-                mock.app().model(mock.user()).whyBuiltIn().filter(_ -> !mock.hasInterviewer(round)));
-    }
-
-    /// The notes on the current exercise.
-    public HeardView heard() {
-        return notes.get(round.item());
-    }
-
-    /// Shows how to write a test's input; may be empty.
-    public String sampleInput() {
-        return coding.map(it -> CodingView.sampleInput(it.problem())).orElse("");
+                current.filter(item -> !item.plan().assessed())
+                        .map(item -> TalkView.of(new ExerciseTalk(mock, round, item))));
     }
 
     public String address() {
@@ -99,7 +79,7 @@ public record RoundInProgressView(
     public boolean owesAnswer() {
         return conversation
                 .filter(it -> !round.isExtra(it.item()) && !round.isRetry())
-                .filter(it -> !it.isListening()
+                .filter(it -> !it.endsWithMessage()
                         && new FollowUpAnswers(it.item())
                                 .isOwed(it.transcript().pending().move()))
                 .isPresent();

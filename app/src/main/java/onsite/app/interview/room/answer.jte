@@ -21,18 +21,20 @@
   <textarea id="notes" name="text" rows="${question.probed() ? 6 : 9}" aria-labelledby="notes-title"
       aria-describedby="notes-help" maxlength="20000" required="${question.probed()}">${question.notes()}</textarea>
   @template.platform.web.draft(draft = question.draft(), of = "notes", noun = "answer")
-  @if(question.probed())@template.interview.room.thinking(model = view.model())@endif
 </form>
 <div class="row" id="notes-actions">
   @if(question.probed())
   <button form="notes-form" class="${finished ? "big" : "primary big"}" id="send-answer" title="Enter">${Icons.of("send")}Send</button>
   @endif
-  @if(introducing)
-  <form method="post" action="${view.address()}/answer">
-    <input type="hidden" name="item" value="${view.round().item()}">
-    <button class="big" name="aloud" value="yes">Skip the introduction</button>
+  !{boolean hasAnswered = !view.round().current().orElseThrow().answers().isEmpty();}
+  @if(introducing || (hasAnswered && view.talk().filter(it -> it.hasProbe()).isPresent()))
+  <form method="post" action="${view.address()}/probe" data-parts="notes-help notes-actions talk-log" data-focus="notes">
+    <button class="big" name="item" value="${view.round().item()}">
+      @if(!introducing)Ask me a follow-up@elseif(view.conversation().get().endsWithMessage())Go on to the question@else Skip the introduction@endif
+    </button>
   </form>
-  @else
+  @endif
+  @if(!introducing)
   <form method="post" action="${view.address()}/${last ? "end" : "item"}" data-ask="${last ? "ending" : null}">
     @if(!last)<input type="hidden" name="item" value="${view.round().item() + 1}">@endif
     <button class="${finished ? "primary big" : "big"}">I'm done answering</button>

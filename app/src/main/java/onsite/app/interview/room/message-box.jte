@@ -1,35 +1,61 @@
 @import onsite.app.platform.web.Icons
 @param onsite.app.interview.room.RoundInProgressView view
-!{var box = view.messageBox().orElseThrow();}
+!{var box = view.messageBox().orElseThrow(); var talk = view.talk().orElseThrow(); int item = view.round().item();}
 <div class="stack">
-  <form method="post" action="${view.address()}/ask" class="row" id="message" data-talk="session-head talk-log clarify heard test-list" data-observe="${view.address()}/observe">
-    <input type="hidden" name="item" value="${view.round().item()}">
-    <textarea id="own-question" name="text" rows="2" maxlength="20000" required placeholder="Talk to your interviewer" aria-label="Your message"></textarea>
+  <form method="post" action="${view.address()}/ask" class="row" id="message" data-talk="session-head talk-log clarify" data-observe="${view.address()}/observe">
+    <input type="hidden" name="item" value="${item}">
+    <textarea id="own-question" name="text" rows="2" maxlength="20000" required aria-label="Your message"
+        placeholder="${talk.model().isEmpty() && talk.isGuided() ? "Think aloud, or answer the question" : "Talk to your interviewer"}"></textarea>
     <button class="square" aria-label="Send" title="Send (Enter)">${Icons.of("send")}</button>
-    @template.interview.room.thinking(model = view.model())
   </form>
   <div class="row" id="clarify">
-  @if(box.hasHintsLeft())
-  <form method="post" action="${view.address()}/hint" data-parts="talk-log clarify">
-    <input type="hidden" name="item" value="${view.round().item()}">
-    <button class="small" title="A hint rules out a strong yes">${Icons.of("lightbulb")}Get a hint</button>
-  </form>
-  @endif
-  @if(!box.suggestions().isEmpty())
-  <details class="more" open="${box.browsing()}">
-    <summary>Suggested questions</summary>
-    <ul>
-      @for(var question : box.suggestions())
-      <li>
-        <form method="post" action="${view.address()}/ask" data-parts="talk-log clarify" data-focus="own-question">
-          <input type="hidden" name="item" value="${view.round().item()}">
-          <input type="hidden" name="question" value="${question.number()}">
-          <button class="plain small" aria-label="Ask: ${question.question()}">${question.question()}</button>
-        </form>
-      </li>
-      @endfor
-    </ul>
+    @if(talk.hasProbe())
+    <form method="post" action="${view.address()}/probe" data-parts="session-head talk-log clarify" data-focus="own-question">
+      <button class="small" name="item" value="${item}">Ask me a question</button>
+    </form>
+    @endif
+    @if(talk.canCheck())
+    <form method="post" action="${view.address()}/check" data-parts="session-head talk-log clarify" data-focus="own-question">
+      <button class="small" name="item" value="${item}" title="A failing case rules out a strong yes">Check my code</button>
+    </form>
+    @endif
+    @if(box.hasHintsLeft())
+    <form method="post" action="${view.address()}/hint" data-parts="talk-log clarify">
+      <input type="hidden" name="item" value="${item}">
+      <button class="small" title="A hint rules out a strong yes">${Icons.of("lightbulb")}Get a hint</button>
+    </form>
+    @endif
+    @if(talk.isGuided() && !box.suggestions().isEmpty())
+    <details class="more" open="${box.browsing()}">
+      <summary>Ask about the task</summary>
+      <input type="search" data-filters="facts" aria-label="Search the questions" placeholder="Search, such as: empty" autocomplete="off">
+      <ul id="facts">
+        @for(var question : box.suggestions())
+        <li data-keywords="${question.keywords()}">
+          <form method="post" action="${view.address()}/ask" data-parts="talk-log clarify" data-focus="own-question">
+            <input type="hidden" name="item" value="${item}">
+            <input type="hidden" name="question" value="${question.number()}">
+            <button class="plain small" aria-label="Ask: ${question.question()}">${question.question()}</button>
+          </form>
+        </li>
+        @endfor
+      </ul>
+      <p class="hint-line">If your question isn't here, say what you assume.</p>
+    </details>
+    @endif
+  </div>
+  @if(talk.isGuided() && view.coding().isPresent())
+  <details class="more" id="approach">
+    <summary>Your approach</summary>
+    <form method="post" action="${view.address()}/approach" class="stack" data-parts="talk-log approach" data-focus="own-question">
+      <input type="hidden" name="item" value="${item}">
+      <textarea name="text" rows="2" maxlength="10000" aria-label="How it works" placeholder="How it works"></textarea>
+      <div class="row">
+        <input type="text" class="code" name="time" size="8" maxlength="200" autocomplete="off" aria-label="Time complexity" placeholder="Time">
+        <input type="text" class="code" name="space" size="8" maxlength="200" autocomplete="off" aria-label="Space complexity" placeholder="Space">
+        <button class="small">Say it</button>
+      </div>
+    </form>
   </details>
   @endif
-  </div>
 </div>

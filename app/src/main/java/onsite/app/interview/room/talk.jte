@@ -4,6 +4,7 @@
 @import onsite.interviewer.Topic
 @param RoundInProgressView view
 @param InterviewConversation conversation
+!{var talk = view.talk().orElseThrow();}
 <section class="talk" id="talk" aria-label="Interviewer" data-round="${view.address()}" data-item="${view.round().item()}">
   @if(view.round().items().size() > 1)
   <div class="pane-head" id="questions">
@@ -19,8 +20,12 @@
   @if(view.live())
   <p class="pane-head" id="presence" hidden="${!view.interviewerThere()}"><span class="presence" data-there="true">Your interviewer is here</span></p>
   @endif
-  <div class="lines" id="talk-log" role="log" aria-label="Conversation" tabindex="0" data-reading="${conversation.isReading() ? "true" : null}">
-    @if(view.whyBuiltIn().isPresent())<p class="hint-line" id="built-in">${view.whyBuiltIn().get()}</p>@endif
+  <div class="lines" id="talk-log" role="log" aria-label="Conversation" tabindex="0" data-reading="${talk.isDue() ? "true" : null}">
+    @if(talk.isGuided() && talk.model().isEmpty())
+    <p class="hint-line" id="guided" role="note">
+      ${talk.whyGuided().orElse("This is a guided round.")} Nobody answers your messages, but they all go into the transcript, so a chat or a friend can grade it afterward.
+    </p>
+    @endif
     @for(var line : conversation.lines())
     <div class="${line.mine() ? "me" : line.equals(conversation.latest()) ? (line.byModel() ? "latest by-model" : "latest") : line.byModel() ? "by-model" : null}" id="${line.id()}" tabindex="-1">
       <b>${line.speaker()}</b>
@@ -30,32 +35,20 @@
         This interviewer hasn't seen your résumé. To get questions about it, <a href="/paste#resume" target="_blank" rel="noopener">paste it</a> after this round.
       </p>
       @endif
-      @if(conversation.offersGuess(line))
-      <form method="post" action="${view.address()}/ask" data-parts="talk-log clarify" data-focus="own-question">
-        <input type="hidden" name="item" value="${view.round().item()}">
-        <button name="text" value="Yes.">Yes, that's my question</button>
-      </form>
-      @endif
-      @if(conversation.offersHint(line) && view.messageBox().filter(it -> it.hasHintsLeft()).isPresent())
-      <form method="post" action="${view.address()}/hint" data-parts="talk-log clarify" data-focus="own-question">
-        <input type="hidden" name="item" value="${view.round().item()}">
-        <button>Yes, give me a hint</button>
-      </form>
-      @endif
     </div>
+    @for(String failure : conversation.failuresAfter(line))
+    <p class="hint-line model-failure">${failure} Until it's back, this is a guided round.</p>
     @endfor
+    @endfor
+    @if(talk.isSpeaking())@template.platform.modelclient.arriving(model = talk.model().orElseThrow())@endif
     @if(view.offersExtra())
     <form method="post" action="${view.address()}/extra" id="extra" class="stack">
       <p class="hint-line">There's time for another problem. It won't count against you.</p>
       <button>Try another problem</button>
     </form>
     @endif
-    
-    @if(conversation.isListening())<p class="hint-line" id="listening">The interviewer is listening.</p>@endif
-    @if(!conversation.failure().isEmpty())<p class="hint-line" id="model-failure">${conversation.failure()} The interview goes on with the built-in interviewer.</p>@endif
   </div>
   @if(view.messageBox().isPresent())
-  @template.interview.room.heard(view = view)
   <div class="answering">@template.interview.room.message-box(view = view)</div>
   @endif
 </section>

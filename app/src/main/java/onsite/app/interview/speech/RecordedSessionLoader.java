@@ -159,7 +159,6 @@ record RecordedSessionLoader(AppContext app, UserContext user) {
     private Optional<Event> event(MockEventLog.Event event, RoundState round, List<Leg> legs, List<Part> parts) {
         long at = onClock(event.at(), legs);
         return switch (event.body()) {
-            case MockEvent.Approach _ -> Optional.of(new Event(at, "You explained your approach.", ""));
             case MockEvent.Hint _ -> Optional.of(new Event(at, "You got a hint.", ""));
             case MockEvent.Paused _ -> Optional.of(new Event(at, "You paused the round.", ""));
             case MockEvent.Moved(int item)

@@ -113,7 +113,7 @@ final class TutorConversation {
         if (isHidden) {
             topic.brief().ifPresent(brief -> {
                 notes.put("approach", brief.approach());
-                brief.complexity().ifPresent(goal -> notes.put("complexity", goal.describe()));
+                notes.put("complexity", brief.complexity());
             });
         }
         notes.put(

@@ -1,5 +1,6 @@
 package onsite.app.platform.answers;
 
+import java.util.List;
 import java.util.StringJoiner;
 import onsite.career.story.Story;
 import onsite.catalog.interview.Bar;
@@ -8,18 +9,23 @@ import onsite.debrief.Measured;
 import onsite.debrief.Round;
 import onsite.exercise.interview.Level;
 import onsite.exercise.interview.Question;
-import onsite.exercise.interview.RoundType;
-import onsite.rubrics.AnswerType;
+import onsite.interviewer.Probes;
 import onsite.rubrics.Rubrics;
 
 /// Describes, for the interviewer and for a reader, a question of the question bank.
 public final class QuestionAnswers {
     private QuestionAnswers() {}
 
-    public static AnswerType type(Question question) {
-        return Story.isAskedFor(question)
-                ? AnswerType.STORY
-                : question.round() == RoundType.PROJECT ? AnswerType.PROJECT : AnswerType.ANSWER;
+    /// The general follow-ups that fit it, for a guided round. An opinion has none.
+    public static List<String> probes(Question question) {
+        if (Story.isAskedFor(question)) {
+            return Probes.STORY;
+        }
+        return switch (Bar.of(question.round(), true)) {
+            case PROJECT -> Probes.PROJECT;
+            case BEHAVIORAL -> List.of();
+            default -> Probes.KNOWLEDGE;
+        };
     }
 
     /// The interviewer's notes on it, for a reader; may be empty.

@@ -97,7 +97,7 @@ final class ExerciseScript<E> implements InterviewScript {
                 hints,
                 hints.isEmpty() ? 0 : hints.firstKey(),
                 notes.followUps(),
-                Optional.empty(),
+                "",
                 agenda(exercise, stage));
     }
 
@@ -147,14 +147,7 @@ final class ExerciseScript<E> implements InterviewScript {
         }
         String opening =
                 "Let's move on to " + stageName(exercise, stage) + ". Read it, and tell me what has to change.";
-        return new Agenda(
-                first.answerType(),
-                opening,
-                "What has to change?",
-                first.goAhead(),
-                first.askToSubmit(),
-                List.of(),
-                first.after());
+        return new Agenda(opening, "What has to change?", first.goAhead(), first.askToSubmit(), first.probes());
     }
 
     /// Such as `level 2`.

@@ -10,8 +10,6 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import onsite.exercise.InterviewerNotes.Question;
 import onsite.exercise.Problem;
-import onsite.interviewer.Brief;
-import onsite.interviewer.FactAnswers;
 import onsite.localmodels.questions.KeywordMatcher;
 import onsite.localmodels.questions.KeywordMatcher.Match;
 import onsite.localmodels.questions.QuestionMatcher;
@@ -94,18 +92,5 @@ public final class ClarifyingQuestions {
     /// The statement without the constraints.
     public static String statement(Problem problem) {
         return problem.statement().split(HEADING, 2)[0];
-    }
-
-    /// Answers from a brief's facts.
-    public static FactAnswers answers(QuestionMatcher questionMatcher, Brief brief) {
-        return new FactAnswers(
-                brief,
-                sentence -> {
-                    Match match = meant(questionMatcher, sentence, brief.facts());
-                    return match.questions().stream()
-                            .findFirst()
-                            .map(number -> new FactAnswers.Found(number, match.sure()));
-                },
-                StatementSentenceAnswers::isQuote);
     }
 }

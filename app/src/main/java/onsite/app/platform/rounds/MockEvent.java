@@ -6,7 +6,6 @@ import java.util.OptionalInt;
 import onsite.app.platform.store.SessionId;
 import onsite.app.platform.store.SubmissionId;
 import onsite.exercise.interview.Grade;
-import onsite.interviewer.Costs;
 import onsite.interviewer.Intent;
 
 /// An event of a mock round or loop. The names of the records and their components are part of the data format.
@@ -82,42 +81,13 @@ public sealed interface MockEvent
     /// @param given whether the interviewer offered it
     record Hint(int item, OptionalInt hint, boolean given) implements OfItem {}
 
-    /// See [Costs] for the time and space.
-    record Approach(
-            int item,
-            String text,
-            String time,
-            String space,
-            String timeAsSaid,
-            String spaceAsSaid,
-            Optional<InterviewerReply> reply)
-            implements OfItem {
-        public Approach(int item, String text, Costs costs, Optional<InterviewerReply> reply) {
-            this(item, text, costs.time(), costs.space(), costs.timeAsSaid(), costs.spaceAsSaid(), reply);
-        }
-    }
-
     /// The candidate took back a message that was taken the wrong way. It follows again, corrected.
     ///
     /// @param message the sequence number of its event
     record Withdrawn(int item, int message) implements OfItem {}
 
-    /// The candidate agreed with what the interviewer had proposed; see [RoundObservations].
-    ///
-    /// @param upTo the sequence number of the latest message that it covers
-    record Confirmed(int item, int upTo) implements OfItem {}
-
-    /// The candidate rejected one of the [RoundObservations].
-    record Dismissed(int item, int message, int index) implements OfItem {}
-
     /// @param trace the code's steps on this input, in the candidate's words; may be empty
     record Test(int item, String input, String expected, String trace) implements OfItem {}
-
-    record Complexity(int item, String time, String space, String timeAsSaid, String spaceAsSaid) implements OfItem {
-        public Complexity(int item, Costs costs) {
-            this(item, costs.time(), costs.space(), costs.timeAsSaid(), costs.spaceAsSaid());
-        }
-    }
 
     record Run(int item, Optional<SubmissionId> submission) implements OfItem {}
 

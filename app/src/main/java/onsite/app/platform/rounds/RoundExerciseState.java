@@ -8,13 +8,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import onsite.app.platform.rounds.StoredObservation.About;
 import onsite.app.platform.store.SubmissionId;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.interview.Grade;
-import onsite.interviewer.Costs;
 import onsite.interviewer.CountedHelp;
-import onsite.interviewer.Evidence;
 import onsite.interviewer.Intent;
 import onsite.interviewer.Move;
 
@@ -26,11 +23,8 @@ import onsite.interviewer.Move;
 /// @param clock see [#at]
 /// @param asked clarifying questions and the candidate's other messages, in order
 /// @param said the interviewer's messages, in order
-/// @param approaches in order, even blank ones
-/// @param replies by the sequence number of the message or approach
-/// @param tests the candidate's own, with the dry runs that count, in order
-/// @param complexity as stated at the end; empty until then
-/// @param complexitySeq the event that stated it; 0 until then
+/// @param replies by the sequence number of their events
+/// @param tests the candidate's own, in order
 /// @param runs on own tests, oldest first
 /// @param submissions oldest first
 /// @param notes the latest text that was typed but not sent; may be empty
@@ -46,12 +40,8 @@ public record RoundExerciseState(
         List<Asked> asked,
         List<Said> said,
         List<Hint> hints,
-        List<Approach> approaches,
         Map<Integer, InterviewerReply> replies,
         List<OwnTest> tests,
-        RoundObservations observations,
-        Optional<Costs> complexity,
-        int complexitySeq,
         List<Sent> runs,
         List<Sent> submissions,
         String notes,
@@ -78,13 +68,6 @@ public record RoundExerciseState(
 
     public record Hint(int seq, int index, boolean given) {}
 
-    public record Approach(int seq, String text, Costs costs) {
-        /// Whether it counts for the points. Judging its words is up to a reader.
-        boolean hasWords() {
-            return !text.isBlank();
-        }
-    }
-
     /// @param input canonical JSON
     /// @param expected as the candidate wrote it
     public record OwnTest(int seq, String input, String expected, String trace) {}
@@ -95,7 +78,6 @@ public record RoundExerciseState(
     public RoundExerciseState {
         millisByStage = Map.copyOf(millisByStage);
         clock = Map.copyOf(clock);
-        approaches = List.copyOf(approaches);
         replies = Map.copyOf(replies);
         asked = List.copyOf(asked);
         said = List.copyOf(said);
@@ -125,53 +107,22 @@ public record RoundExerciseState(
         return hints.stream().anyMatch(h -> h.index() == hint);
     }
 
-    /// The latest approach that isn't blank.
-    public Optional<Approach> approach() {
-        return approaches.reversed().stream()
-                .filter(each -> !each.text().isBlank())
-                .findFirst();
-    }
-
-    /// Those that count as they are. The others only count through their [#observations].
-    Stream<Approach> unobservedApproaches() {
-        return approaches.stream().filter(each -> reply(each.seq()).observed().isEmpty());
-    }
-
-    /// Whether the candidate can still reject an observation: not if it counts, and a result has followed.
-    public boolean mayDismiss(RoundObservations.Entry entry) {
-        Stream<Sent> results = entry.noted().about() == About.DRY_RUN ? sent() : submissions.stream();
-        return !entry.noted().counts() || results.noneMatch(each -> each.seq() > entry.seq());
-    }
-
     public InterviewerReply reply(int seq) {
         return replies.getOrDefault(seq, InterviewerReply.NONE);
     }
 
     /// The sequence number of the candidate's latest message, hint, run or submission; 0 before the first.
     public int latestSeq() {
-        return Stream.of(
-                        asked.stream().map(Asked::seq),
-                        approaches.stream().map(Approach::seq),
-                        hints.stream().map(Hint::seq),
-                        sent().map(Sent::seq))
+        return Stream.of(asked.stream().map(Asked::seq), hints.stream().map(Hint::seq), sent().map(Sent::seq))
                 .flatMap(each -> each)
                 .max(Integer::compare)
                 .orElse(0);
     }
 
-    /// The candidate's latest action, if that was a message other than an approach.
+    /// The candidate's latest action, if that was a message.
     public Optional<Asked> latestAsked() {
         int latest = latestSeq();
         return asked.stream().filter(each -> each.seq() == latest).findFirst();
-    }
-
-    /// The most recently stated time, and the most recently stated space, even if they're only proposed.
-    public Costs stated() {
-        var claims = new TreeMap<Integer, Costs>();
-        unobservedApproaches().forEach(each -> claims.put(each.seq(), each.costs()));
-        observations.all().forEach(each -> claims.merge(each.seq(), each.noted().costs(), Costs::updatedBy));
-        complexity.ifPresent(costs -> claims.put(complexitySeq, costs));
-        return claims.values().stream().reduce(Costs.NONE, Costs::updatedBy);
     }
 
     /// The sequence numbers of the replies whose help counts like a hint, in order.
@@ -195,11 +146,6 @@ public record RoundExerciseState(
                         .isPresent())
                 .sorted()
                 .toList();
-    }
-
-    /// With a friend, code may be run once there is an approach and a test.
-    public boolean mayRun() {
-        return approach().isPresent() && !tests.isEmpty();
     }
 
     /// The time spent on this exercise when an event happened.
@@ -235,38 +181,13 @@ public record RoundExerciseState(
         return Stream.concat(runs.stream(), submissions.stream());
     }
 
-    /// Whether the interviewer had heard a plan by then, and not just thinking aloud.
-    public boolean hasPlanBefore(int seq) {
-        if (observations
-                .about(About.APPROACH)
-                .filter(each -> each.seq() <= seq)
-                .anyMatch(each -> reply(each.seq())
-                                .spoken()
-                                .filter(InterviewerReply.Spoken::plan)
-                                .isPresent()
-                        || each.noted().evidence().source() == Evidence.Source.CONFIRMED)) {
-            return true;
-        }
-        return unobservedApproaches()
-                .filter(each -> each.seq() <= seq && !each.text().isBlank())
-                .anyMatch(each -> reply(each.seq())
-                        .spoken()
-                        .map(InterviewerReply.Spoken::plan)
-                        .orElse(true));
-    }
-
     /// Whether this event is a message that the candidate hasn't taken back.
     public boolean hasMessage(int seq) {
         return messages().anyMatch(each -> each == seq);
     }
 
-    /// Whether anybody has said or submitted something since that earlier state.
-    public boolean hasTalkedSince(RoundExerciseState earlier) {
-        return latestSeq() != earlier.latestSeq() || said.size() != earlier.said.size();
-    }
-
     /// The sequence numbers of the messages that the candidate hasn't taken back.
     public Stream<Integer> messages() {
-        return Stream.concat(asked.stream().map(Asked::seq), approaches.stream().map(Approach::seq));
+        return asked.stream().map(Asked::seq);
     }
 }
