@@ -491,6 +491,8 @@ class OwnModelTest {
         return request -> {
             String body = ((ObjectNode) request.body().deepCopy())
                     .put("max_tokens", tokens)
+                    .put("stream", false)
+                    .remove(List.of("stream_options"))
                     .toString();
             HttpResponse<String> response = client.send(
                     HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + request.path()))

@@ -30,6 +30,9 @@ final class ScriptedModel implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Pattern END = Pattern.compile("`(End: \\w+)`\\s*\\z");
 
+    private static final String CONNECTION_TEST_CALL = """
+            {"choices":[{"message":{"tool_calls":[{"id":"1","function":{"name":"run_sample_tests"}}]}}]}""";
+
     /// The model streams the beginning at once, and then waits for the test.
     record Reply(String cue, String beginning, CompletableFuture<String> rest, CompletableFuture<String> request) {
 
@@ -101,7 +104,11 @@ final class ScriptedModel implements AutoCloseable {
             String request = String.join("\n", body.findValuesAsText("content"));
             Reply reply = replyTo(request);
             OutputStream out = exchange.getResponseBody();
-            if (body.path("stream").asBoolean()) {
+            if (body.at("/tools/0/function/name").asText().equals("run_sample_tests")
+                    && body.findValue("tool_call_id") == null) {
+                exchange.sendResponseHeaders(200, 0);
+                out.write(CONNECTION_TEST_CALL.getBytes(StandardCharsets.UTF_8));
+            } else if (body.path("stream").asBoolean()) {
                 exchange.getResponseHeaders().set("Content-Type", "text/event-stream");
                 exchange.sendResponseHeaders(200, 0);
                 send(out, completion("delta", reply.beginning(), false));

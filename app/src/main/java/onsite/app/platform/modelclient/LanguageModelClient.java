@@ -3,34 +3,43 @@ package onsite.app.platform.modelclient;
 import dev.langchain4j.agent.tool.ToolSpecification;
 import dev.langchain4j.data.message.AiMessage;
 import dev.langchain4j.data.message.ChatMessage;
-import dev.failsafe.FailsafeException;
-import java.io.IOException;
-import java.net.SocketTimeoutException;
+import dev.langchain4j.data.message.SystemMessage;
+import dev.langchain4j.data.message.UserMessage;
+import dev.langchain4j.model.chat.response.ChatResponse;
+import dev.langchain4j.model.openai.OpenAiChatResponseMetadata;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import onsite.app.platform.text.Json;
 import onsite.rubrics.ChatModel;
 
-/// A client for OpenAI-compatible chat completions, and for Ollama's own API. Thread-safe.
+/// A client for the model in Setup, whoever serves it. Thread-safe.
 public final class LanguageModelClient {
 
     /// The time limit in Setup is for one short remark, and a debrief is much longer.
     private static final int BACKGROUND_PATIENCE_FACTOR = 8;
 
-    /// Enough to see that a reply begins. A small model may go on for minutes.
-    private static final int TEST_TOKENS = 200;
-
     private final LlmEndpoint server;
     private final ModelLimits limits;
-    private final DialectMemory dialect;
+    private final RemoteHostLookup lookup;
     private final Meter meter;
-    private final Optional<RemoteHostLookup> lookup;
+    private final Consumer<ModelProfile> save;
+    private volatile ModelProfile profile;
 
     /// @param role `system`, `user` or `assistant`
-    public record Message(String role, String content) {}
+    public record Message(String role, String content) {
+
+        private ChatMessage toChatMessage() {
+            return switch (role) {
+                case "system" -> SystemMessage.from(content);
+                case "assistant" -> AiMessage.from(content);
+                default -> UserMessage.from(content);
+            };
+        }
+    }
 
     /// The message is for the candidate, and never contains the key.
     public static final class Unavailable extends Exception {
@@ -45,22 +54,31 @@ public final class LanguageModelClient {
         }
     }
 
-    LanguageModelClient(LlmEndpoint server, ModelLimits limits, DialectMemory dialect, Meter meter) {
-        this(server, limits, dialect, meter, Optional.empty());
+    /// A client that counts and stores nothing.
+    ///
+    /// @param lookup confirms before each request that it goes where `server` says
+    LanguageModelClient(LlmEndpoint server, ModelLimits limits, RemoteHostLookup lookup) {
+        this(server, limits, lookup, Meter.NONE, ModelProfile.of(ServerKind.at(server.address())), _ -> {});
     }
 
-    /// @param lookup confirms before each request that it goes where `server` says
-    LanguageModelClient(
+    private LanguageModelClient(
             LlmEndpoint server,
             ModelLimits limits,
-            DialectMemory dialect,
+            RemoteHostLookup lookup,
             Meter meter,
-            Optional<RemoteHostLookup> lookup) {
+            ModelProfile profile,
+            Consumer<ModelProfile> save) {
         this.server = server;
         this.limits = limits;
-        this.dialect = dialect;
-        this.meter = meter;
         this.lookup = lookup;
+        this.meter = meter;
+        this.profile = profile;
+        this.save = save;
+    }
+
+    /// @param onLearning gets the profile whenever it changes
+    LanguageModelClient with(Meter other, ModelProfile known, Consumer<ModelProfile> onLearning) {
+        return new LanguageModelClient(server, limits, lookup, other, known, onLearning);
     }
 
     public LlmEndpoint server() {
@@ -71,14 +89,22 @@ public final class LanguageModelClient {
         return limits;
     }
 
-    LanguageModelClient with(DialectMemory known, Meter other) {
-        return new LanguageModelClient(server, limits, known, other, lookup);
+    ModelProfile profile() {
+        return profile;
     }
 
-    /// For a long reply that nobody watches arrive. It gets more time and more retries.
+    /// Blocks until the model replies, so don't call it while a page loads.
+    ///
+    /// @return the whole reply, without the model's thoughts
+    public String reply(List<Message> messages, ReplyFormat format) throws Unavailable {
+        List<ChatMessage> sent = messages.stream().map(Message::toChatMessage).toList();
+        return ask(new ModelRequest(sent, List.of(), format, limits, true), _ -> {})
+                .text();
+    }
+
+    /// For a long reply that nobody watches arrive. It gets more time and more retries, and may think freely.
     public ChatModel<Unavailable> inBackground(ReplyFormat format) {
-        return conversation ->
-                reply(new ChatRequest(server, patientLimits(), inTurns(conversation), format), Retries.BACKGROUND);
+        return conversation -> ask(patient(conversation, format), _ -> {}).text();
     }
 
     /// Asks for plain text, and reports it while it arrives. Blocks until the reply is complete, with the time
@@ -88,160 +114,105 @@ public final class LanguageModelClient {
     ///     The text can start over, such as when a closing tag shows that it was the model's thoughts
     /// @return the whole reply, without the model's thoughts
     public String stream(String request, Consumer<String> soFar) throws Unavailable {
-        Consumer<String> redacted = text -> soFar.accept(server.redact(text));
-        var streamed = new ChatRequest(
-                server, patientLimits(), inTurns(List.of(request)), ReplyFormat.TEXT, Optional.of(redacted));
-        String reply = reply(streamed, Retries.BACKGROUND);
-        soFar.accept(reply);
-        return reply;
+        return ask(patient(List.of(request), ReplyFormat.TEXT), soFar).text();
     }
 
     /// One request of the interviewer's turn. Blocks until the reply is complete.
     ///
-    /// @param soFar gets the reply's text as far as it has come, without the model's thoughts
-    /// @return words, calls of tools, or both
+    /// @param soFar as in [#stream]
+    /// @return words, calls of tools, or both; after a tool's result, perhaps neither. Send it back as it is,
+    ///     because it has the signatures of the model's thoughts
     public AiMessage turn(List<ChatMessage> messages, List<ToolSpecification> tools, Consumer<String> soFar)
             throws Unavailable {
-        meter.admit();
-        var done = new java.util.concurrent.CompletableFuture<dev.langchain4j.model.chat.response.ChatResponse>();
-        var text = new StringBuilder();
-        dev.langchain4j.model.openai.OpenAiStreamingChatModel.builder().baseUrl(server.address().toString()).modelName(server.model()).timeout(limits.patience()).build()
-            .chat(dev.langchain4j.model.chat.request.ChatRequest.builder().messages(messages).toolSpecifications(tools).build(),
-                new dev.langchain4j.model.chat.response.StreamingChatResponseHandler() {
-                    public void onPartialResponse(String piece) { soFar.accept(text.append(piece).toString()); }
-                    public void onCompleteResponse(dev.langchain4j.model.chat.response.ChatResponse r) { done.complete(r); }
-                    public void onError(Throwable e) { done.completeExceptionally(e); }
-                });
-        try {
-            return done.join().aiMessage();
-        } catch (RuntimeException e) {
-            throw new Unavailable(server.model() + " didn't reply.");
-        }
+        return ask(new ModelRequest(messages, tools, ReplyFormat.TEXT, limits, true), soFar);
     }
 
-    private ModelLimits patientLimits() {
-        return limits.withPatience(limits.patience().multipliedBy(BACKGROUND_PATIENCE_FACTOR));
-    }
-
-    private static List<Message> inTurns(List<String> conversation) {
-        return IntStream.range(0, conversation.size())
-                .mapToObj(i -> new Message(i % 2 == 0 ? "user" : "assistant", conversation.get(i)))
+    private ModelRequest patient(List<String> conversation, ReplyFormat format) {
+        List<ChatMessage> messages = IntStream.range(0, conversation.size())
+                .mapToObj(i -> new Message(i % 2 == 0 ? "user" : "assistant", conversation.get(i)).toChatMessage())
                 .toList();
+        Duration patience = limits.patience().multipliedBy(BACKGROUND_PATIENCE_FACTOR);
+        return new ModelRequest(messages, List.of(), format, limits.withPatience(patience), false);
     }
 
-    /// Blocks until the model replies, so don't call it while a page loads.
-    ///
-    /// @return the whole reply, without the model's thoughts
-    public String reply(List<Message> messages, ReplyFormat format) throws Unavailable {
-        return reply(new ChatRequest(server, limits, messages, format), Retries.INTERACTIVE);
-    }
-
-    /// Sends a turn's request, and accepts any reply. It waits longer, because a local server first loads the
-    /// model.
-    void test(String turn) throws Unavailable {
-        ModelLimits brief = limits.withTokens(Math.min(TEST_TOKENS, limits.tokensMax()))
-                .withPatience(limits.patience().multipliedBy(2));
-        complete(
-                new ChatRequest(server, brief, List.of(new Message("user", turn)), ReplyFormat.TURN),
-                Retries.INTERACTIVE);
-    }
-
-    private String reply(ChatRequest request, Retries policy) throws Unavailable {
+    private AiMessage ask(ModelRequest request, Consumer<String> soFar) throws Unavailable {
         meter.admit();
         try {
-            ChatCompletion completion = complete(request, policy);
-            meter.count(completion.usage());
-            return server.redact(text(completion, request));
+            AiMessage reply = complete(request, soFar);
+            soFar.accept(Objects.requireNonNullElse(reply.text(), ""));
+            return reply;
         } catch (Unavailable e) {
             throw meter.report(e);
         }
     }
 
-    private String text(ChatCompletion completion, ChatRequest request) throws Unavailable {
-        if (completion.missedPartOf(request.messages())) {
-            throw new Unavailable(errors().contextTooSmall(completion.server()));
-        }
-        if (completion.filtered()) {
-            throw new Unavailable("The content filter of " + server.host() + " stopped the reply.");
-        }
-        if (completion.cutOff()) {
-            throw new Unavailable(server.model()
-                    + " ran out of tokens before it finished, so choose another model, or raise “tokens” in"
-                    + " language-model.properties.");
-        }
-        if (completion.text().isEmpty()) {
-            throw new Unavailable(server.model() + " sent an empty reply.");
-        }
-        return completion.text();
-    }
-
-    /// Leaves out what the server refuses, and remembers what worked.
-    private ChatCompletion complete(ChatRequest request, Retries policy) throws Unavailable {
-        if (lookup.isPresent()) {
-            lookup.get().confirm(server, dialect.get().server() == Dialect.Server.OLLAMA);
-        }
+    /// Works around a refusal or waits for a busy provider, and remembers what worked.
+    private AiMessage complete(ModelRequest request, Consumer<String> soFar) throws Unavailable {
+        lookup.confirm(server, profile.kind() == ServerKind.OLLAMA);
         long deadline = System.nanoTime() + request.limits().patience().toNanos();
-        Dialect tried = dialect.get();
-        boolean wasTooLong = false;
+        ModelProfile tried = profile;
+        int retries = 0;
         while (true) {
-            ProviderResponse response = postWithRetries(request, tried, policy, deadline);
-            if (response.status() != 200) {
-                Dialect.Server kind = tried.server();
-                wasTooLong |= response.exceedsContext();
-                tried = tried.after(response, request)
-                        .orElseThrow(() -> new Unavailable(errors().explain(response, kind)));
-                continue;
-            }
-            ChatCompletion completion = ChatCompletion.parse(response.body())
-                    .orElseThrow(() -> new Unavailable(server.address() + " doesn't speak the OpenAI protocol."));
-            boolean isNew = tried.server() == Dialect.Server.UNKNOWN;
-            tried = isNew ? tried.with(completion.server()) : tried;
-            // Only this request had no room for the limit, so the next one gets it again.
-            dialect.learn(wasTooLong ? dialect.get().with(tried.server()) : tried);
-            // Ollama has answered with its default context, which may have cut the request.
-            if (!(isNew && tried.server() == Dialect.Server.OLLAMA)) {
-                return completion;
+            var attempt = new ChatAttempt(server, tried, request, soFar);
+            try {
+                ChatResponse response = attempt.send(deadline);
+                meter.count(TokenUsage.reportedIn(response));
+                learn(recognize(
+                        attempt.hadUnmarkedThoughts() ? tried.with(Workaround.LATE_PREVIEW, true) : tried, response));
+                // Ollama has answered with its default context, which may have cut the request.
+                boolean isNewOllama = profile.kind() == ServerKind.OLLAMA && tried.kind() != ServerKind.OLLAMA;
+                return isNewOllama ? complete(request, soFar) : attempt.check(response);
+            } catch (ChatTransport.Refused e) {
+                if (!request.tools().isEmpty() && e.response.refusesTools()) {
+                    learn(profile.withoutTools());
+                    throw new Unavailable(new ProviderErrors(server).noTools(e.response));
+                }
+                Optional<Workaround> next = Workaround.after(e.response, request, tried);
+                if (next.isPresent()) {
+                    tried = tried.with(next.get(), true);
+                } else {
+                    awaitRetry(e.response, request, retries++, deadline);
+                }
             }
         }
     }
 
-    private ProviderResponse postWithRetries(ChatRequest request, Dialect tried, Retries policy, long deadline)
+    private void awaitRetry(ProviderResponse refusal, ModelRequest request, int retries, long deadline)
             throws Unavailable {
+        var errors = new ProviderErrors(server);
+        if (refusal.exceedsContext()) {
+            throw new Unavailable(errors.contextTooSmall(profile, request) + errors.quote(refusal));
+        }
+        Duration pause = refusal.pauseBeforeRetry(retries, request.isUrgent())
+                .filter(wait -> wait.compareTo(Duration.ofNanos(deadline - System.nanoTime())) < 0)
+                .orElseThrow(() -> new Unavailable(errors.explain(refusal)));
         try {
-            return policy.within(() -> Duration.ofNanos(deadline - System.nanoTime()))
-                    .get(() -> post(request, tried, deadline));
-        } catch (FailsafeException e) {
-            throw e.getCause() instanceof Unavailable cause ? cause : new Unavailable("Onsite is stopping.");
+            Thread.sleep(pause);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new Unavailable("Onsite is stopping.");
         }
     }
 
-    private ProviderResponse post(ChatRequest request, Dialect tried, long deadline) throws Unavailable {
-        Optional<ChatStream> stream = request.soFar().map(ChatStream::new);
-        try {
-            ProviderResponse response = ProviderHttp.send(
-                    request.address(tried),
-                    ProviderHttp.headers(server, "application/json"),
-                    Json.MAPPER.writeValueAsBytes(request.body(tried)),
-                    deadline,
-                    line -> stream.isPresent() && stream.get().accept(line));
-            return stream.filter(ChatStream::hasBegun).isPresent() ? assemble(stream.get(), tried) : response;
-        } catch (SocketTimeoutException e) {
-            throw new Unavailable(server.model() + " took too long to reply.");
-        } catch (IOException e) {
-            throw new Unavailable(
-                    stream.filter(ChatStream::hasBegun).isPresent() ? errors().brokeOff() : errors().unreachable(e));
+    /// Ollama and llama.cpp sign their replies. A proxy may only pass on OpenAI's protocol, so Ollama has to answer on
+    /// its own API, too.
+    private ModelProfile recognize(ModelProfile tried, ChatResponse response) {
+        String fingerprint = response.metadata() instanceof OpenAiChatResponseMetadata metadata
+                ? String.valueOf(metadata.systemFingerprint())
+                : "";
+        if (fingerprint.equals("fp_ollama")) {
+            return RemoteHostLookup.ollamaContext(server)
+                    .map(context -> new ModelProfile(ServerKind.OLLAMA, Set.of(), context, tried.lacksTools()))
+                    .orElse(tried);
         }
+        return fingerprint.matches("b\\d+-\\w+") ? tried.with(ServerKind.LLAMA_CPP) : tried;
     }
 
-    private ProviderResponse assemble(ChatStream stream, Dialect tried) throws Unavailable {
-        Optional<ProviderResponse> error = stream.lateError();
-        if (error.isPresent()) {
-            throw new Unavailable(errors().explain(error.get(), tried.server()));
+    private void learn(ModelProfile worked) {
+        ModelProfile lasting = worked.with(Workaround.NO_TOKEN_LIMIT, false);
+        if (!lasting.equals(profile)) {
+            profile = lasting;
+            save.accept(lasting);
         }
-        return stream.response().orElseThrow(() -> new Unavailable(errors().brokeOff()));
-    }
-
-    private ProviderErrors errors() {
-        return new ProviderErrors(server);
     }
 }

@@ -76,12 +76,8 @@ public final class LanguageModelSettings {
             return Optional.empty();
         }
         return LlmEndpoint.address(saved.getProperty("address", ""))
-                .map(address -> new LanguageModelClient(
-                        lookup.locate(new LlmEndpoint(address, model, key)),
-                        limits,
-                        DialectMemory.unsaved(),
-                        Meter.NONE,
-                        Optional.of(lookup)));
+                .map(address ->
+                        new LanguageModelClient(lookup.locate(new LlmEndpoint(address, model, key)), limits, lookup));
     }
 
     private static int number(Properties saved, String name, int usual, int max) {
@@ -103,7 +99,7 @@ public final class LanguageModelSettings {
                     file,
                     out -> saved.store(
                             new OutputStreamWriter(out, StandardCharsets.UTF_8),
-                            "A reply may take this many seconds and tokens, including the model's thoughts. The context is for Ollama."));
+                            "A reply may take this many seconds and tokens, including the model's thoughts. Ollama gets this context, or more for a long request."));
         } catch (IOException e) {
             throw new StoreException("Onsite can't write " + file + ".", e);
         }

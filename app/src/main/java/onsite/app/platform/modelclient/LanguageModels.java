@@ -16,6 +16,7 @@ public final class LanguageModels {
     private static final int USUAL_DAILY_LIMIT = 200;
 
     private static final String DAILY_LIMIT = "daily limit";
+    private static final String PROFILE = "profile ";
     private static final String ALLOWED = "allowed server";
 
     private final LanguageModelSettings settings;
@@ -54,7 +55,7 @@ public final class LanguageModels {
     }
 
     public CheckView check(LlmEndpoint server) {
-        return checks.view(server, needsYes(server));
+        return checks.view(server, needsYes(server), profile(server).lacksTools());
     }
 
     /// Starts the check in the background, unless the model already has a result, or still [#needsYes].
@@ -80,41 +81,52 @@ public final class LanguageModels {
     }
 
     LanguageModelClient metered(LanguageModelClient model, Meter meter) {
-        String name = dialectName(model);
-        return model.with(
-                new DialectMemory(
-                        knownDialect(name), learned -> store.values().setState(name, RecordJson.write(learned))),
-                meter);
+        return model.with(meter, profile(model.server()), learned -> save(model.server(), learned));
     }
 
-    private static String dialectName(LanguageModelClient model) {
-        return "dialect " + model.server().modelDigest();
-    }
-
-    private Dialect knownDialect(String name) {
+    ModelProfile profile(LlmEndpoint server) {
+        ModelProfile unknown = ModelProfile.of(ServerKind.at(server.address()));
         try {
             return store.values()
-                    .state(name)
-                    .map(json -> RecordJson.read(json, Dialect.class))
-                    .orElse(Dialect.FIRST);
+                    .state(PROFILE + server.modelDigest())
+                    .map(json -> RecordJson.read(json, ModelProfile.class))
+                    .orElse(unknown);
         } catch (IllegalArgumentException _) {
-            return Dialect.FIRST;
+            return unknown;
         }
     }
 
-    /// Sends one request, and finds out anew what the server accepts. Blocks until it has replied.
+    private void save(LlmEndpoint server, ModelProfile profile) {
+        store.values().setState(PROFILE + server.modelDigest(), RecordJson.write(profile));
+    }
+
+    /// Has the model take the [SampleTurn], and finds out anew what it can do. Blocks until it has replied.
     public ConnectionTest test() {
-        Optional<LanguageModelClient> model = settings.get();
-        if (model.isEmpty()) {
-            return ConnectionTest.NONE;
-        }
-        store.values().clearState(dialectName(model.get()));
         try {
-            metered(model.get(), Meter.NONE).test(ModelTurns.sample().text());
-            return new ConnectionTest(true, "It works: " + model.get().server().model() + " replied.");
+            Optional<LanguageModelClient> model = settings.get();
+            return model.isEmpty() ? ConnectionTest.NONE : test(model.get());
         } catch (Unavailable e) {
             return new ConnectionTest(false, e.sentence());
         }
+    }
+
+    private ConnectionTest test(LanguageModelClient model) throws Unavailable {
+        String name = model.server().model();
+        if (SampleTurn.callsTool(model)) {
+            save(model.server(), model.profile());
+            String condition = checks.hasPassed(model.server()) ? "" : " once it has passed the check";
+            return new ConnectionTest(
+                    true, "It works: " + name + " calls tools, so it can interview" + condition + ".");
+        }
+        boolean writesJson = SampleTurn.writesJson(model);
+        save(model.server(), model.profile().withoutTools());
+        return new ConnectionTest(
+                writesJson,
+                writesJson
+                        ? "It works for debriefs and the tutor, but " + name
+                                + " didn't call a tool, so it can't interview."
+                        : name
+                                + " replied, but it didn't call a tool or write the JSON that the tutor needs, so choose a more capable model.");
     }
 
     /// Whether one person's server passes requests on to another host, and they haven't agreed to that. Choosing the

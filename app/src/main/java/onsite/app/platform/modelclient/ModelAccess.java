@@ -72,7 +72,7 @@ public record ModelAccess(LanguageModels models, PersonId person) {
     }
 
     public Optional<LanguageModelClient> interviewer(String subject) {
-        return hasPassed() ? client(subject) : Optional.empty();
+        return interviewerName().flatMap(_ -> client(subject));
     }
 
     /// Since when the person's rounds and earlier debriefs go to the model without a click; empty unless they've agreed
@@ -97,20 +97,27 @@ public record ModelAccess(LanguageModels models, PersonId person) {
         models.store().clearFeedbackConsent(person);
     }
 
-    /// Empty while the built-in interviewer talks.
+    /// Empty if rounds are guided.
     public Optional<String> interviewerName() {
-        return hasPassed() ? server().map(LlmEndpoint::model) : Optional.empty();
+        return server().filter(server -> obstacle(server).isEmpty()).map(LlmEndpoint::model);
     }
 
-    /// Why the built-in interviewer talks although the person has a model, as a sentence; otherwise empty.
+    /// Why rounds are guided although the person has a model, as a sentence; otherwise empty.
     public Optional<String> whyBuiltIn() {
-        return server().filter(_ -> !hasPassed())
-                .map(server ->
-                        "This is the built-in interviewer, because " + server.model() + " hasn't passed the check.");
+        return server().flatMap(server -> obstacle(server)
+                .map(reason -> "This is a guided round, because " + server.model() + " " + reason + "."));
+    }
+
+    /// What keeps the model from interviewing. One that was never tested for tools may try.
+    private Optional<String> obstacle(LlmEndpoint server) {
+        if (models.profile(server).lacksTools()) {
+            return Optional.of("doesn't call tools");
+        }
+        return models.checks().hasPassed(server) ? Optional.empty() : Optional.of("hasn't passed the check");
     }
 
     public Optional<LanguageModelClient> noteTaker(String subject) {
-        return interviewer(subject);
+        return hasPassed() ? client(subject) : Optional.empty();
     }
 
     /// What to tell the person before a round.

@@ -101,10 +101,10 @@ final class ModelChecks {
         run(server).copy().completeOnTimeout("", WAIT_SECONDS, TimeUnit.SECONDS).join();
     }
 
-    CheckView view(LlmEndpoint server, boolean needsYes) {
+    CheckView view(LlmEndpoint server, boolean needsYes, boolean lacksTools) {
         CompletableFuture<String> run = run(server);
         boolean running = !run.isDone(); // first, so that a result that arrives now isn't missed
-        return new CheckView(result(server), running, run.getNow(""), needsYes);
+        return new CheckView(result(server), running, run.getNow(""), needsYes, lacksTools);
     }
 
     private CompletableFuture<String> run(LlmEndpoint server) {

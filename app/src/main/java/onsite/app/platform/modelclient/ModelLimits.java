@@ -4,7 +4,7 @@ import java.time.Duration;
 
 /// @param patience the timeout for a whole reply, including retries
 /// @param tokensMax the limit for a reply, including the model's thoughts
-/// @param contextTokens the context to ask for, where a server lets Onsite choose
+/// @param contextTokens the context to ask Ollama for, unless a request needs more
 public record ModelLimits(Duration patience, int tokensMax, int contextTokens) {
 
     /// A reasoning model's thoughts often take a few thousand tokens, and a reading needs the whole context.
@@ -12,9 +12,5 @@ public record ModelLimits(Duration patience, int tokensMax, int contextTokens) {
 
     ModelLimits withPatience(Duration other) {
         return new ModelLimits(other, tokensMax, contextTokens);
-    }
-
-    ModelLimits withTokens(int other) {
-        return new ModelLimits(patience, other, contextTokens);
     }
 }

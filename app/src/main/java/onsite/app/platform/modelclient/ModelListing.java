@@ -35,7 +35,7 @@ public final class ModelListing {
                 return List.of();
             }
             if (response.status() != 200) {
-                throw new Unavailable(errors.explain(response, Dialect.Server.UNKNOWN));
+                throw new Unavailable(errors.explain(response));
             }
             return names(response.json());
         } catch (IOException e) {
@@ -43,7 +43,7 @@ public final class ModelListing {
         }
     }
 
-    /// Anthropic only speaks OpenAI's protocol for chats. Its list wants the key in a header of its own.
+    /// Anthropic's list wants the key in a header of its own.
     private static ProviderResponse likeAnthropic(LlmEndpoint server, long deadline) throws IOException {
         Map<String, String> headers = Map.of("x-api-key", server.key(), "anthropic-version", "2023-06-01");
         return ProviderHttp.send(URI.create(server.address() + "/models?limit=1000"), headers, new byte[0], deadline);

@@ -2,6 +2,7 @@ package onsite.app.platform.modelclient;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.regex.Pattern;
 import onsite.app.platform.outbound.OutboundHttp;
 import onsite.exercise.text.HumanFormat;
@@ -11,13 +12,18 @@ record ProviderErrors(LlmEndpoint server) {
     private static final String QUOTE = " It says: “";
     private static final int REASON_MAX = 400;
 
-    String explain(ProviderResponse response, Dialect.Server kind) {
+    String explain(ProviderResponse response) {
         String wait = response.retryAfter()
                 .filter(Duration::isPositive)
                 .map(it -> " Try again in " + HumanFormat.count(Math.ceilDiv(it.toMillis(), 60_000), "minute") + ".")
                 .orElse("");
+        return summary(response) + wait + quote(response);
+    }
+
+    /// The provider's words, to follow a sentence; may be empty.
+    String quote(ProviderResponse response) {
         String reason = quotable(response.reason());
-        return summary(response, kind) + wait + (reason.isEmpty() ? "" : QUOTE + reason + "”");
+        return reason.isEmpty() ? "" : QUOTE + reason + "”";
     }
 
     /// An explanation without the provider's own words.
@@ -25,10 +31,7 @@ record ProviderErrors(LlmEndpoint server) {
         return explanation.split(QUOTE, 2)[0];
     }
 
-    private String summary(ProviderResponse response, Dialect.Server kind) {
-        if (response.exceedsContext()) {
-            return contextTooSmall(kind);
-        }
+    private String summary(ProviderResponse response) {
         if (response.needsResponsesApi()) {
             return server.model()
                     + " only works with OpenAI's Responses API, which Onsite doesn't use, so choose another model.";
@@ -41,6 +44,7 @@ record ProviderErrors(LlmEndpoint server) {
         }
         int status = response.status();
         return switch (status) {
+            case 200 -> server.address() + " doesn't speak the OpenAI protocol.";
             case 301, 302, 303, 307, 308 ->
                 server.host() + " redirects to another address, which Onsite doesn't follow.";
             case 401 -> badKey();
@@ -79,13 +83,23 @@ record ProviderErrors(LlmEndpoint server) {
         return "The reply from " + server.host() + " broke off, so try again.";
     }
 
-    String contextTooSmall(Dialect.Server kind) {
-        String start = "This request doesn't fit into the context of " + server.model() + ", so ";
-        if (kind == Dialect.Server.OLLAMA) {
-            return start
-                    + "choose a model that takes 16,384 tokens or more. Behind a proxy, Onsite can't set Ollama's context: move the “Context length” slider in its app, or set OLLAMA_CONTEXT_LENGTH.";
-        }
-        return start + "raise that to 16,384 tokens or more on your server"
-                + (kind == Dialect.Server.LLAMA_CPP ? ", with --ctx-size." : ".");
+    String noTools(ProviderResponse response) {
+        return server.model() + " can't call tools on this server, so it can't interview." + quote(response);
+    }
+
+    String contextTooSmall(ModelProfile profile, ModelRequest request) {
+        int context = request.contextTokens(profile);
+        String tokens = String.format(Locale.ROOT, "%,d tokens", context);
+        String advice = switch (profile.kind()) {
+            case OLLAMA ->
+                context == profile.contextMax()
+                        ? "choose a model that takes more than " + tokens
+                                + ": “context” in language-model.properties can't go beyond that"
+                        : "raise “context” in language-model.properties above " + tokens;
+            case OPENAI -> "raise that to " + tokens + " or more on your server";
+            case LLAMA_CPP -> "raise that to " + tokens + " or more on your server, with --ctx-size";
+            case ANTHROPIC, GEMINI -> "choose a model with a larger one";
+        };
+        return "This request doesn't fit into the context of " + server.model() + ", so " + advice + ".";
     }
 }

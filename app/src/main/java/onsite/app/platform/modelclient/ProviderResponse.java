@@ -1,12 +1,10 @@
 package onsite.app.platform.modelclient;
 
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.ZonedDateTime;
-import java.time.format.DateTimeFormatter;
-import java.time.format.DateTimeParseException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -51,6 +49,12 @@ record ProviderResponse(int httpStatus, Map<String, String> headers, String body
         return (status() == 404 || status() == 405) && !mentions("\\bmodel(?:\\b|_)");
     }
 
+    /// In the words of Ollama, OpenRouter, Gemini, vLLM or llama.cpp.
+    boolean refusesTools() {
+        return mentions("not support (?:tools|function)|support tool use|function calling is not enabled"
+                + "|enable-auto-tool-choice|tools param requires");
+    }
+
     boolean needsResponsesApi() {
         return mentions("only supported in v1/responses");
     }
@@ -63,7 +67,8 @@ record ProviderResponse(int httpStatus, Map<String, String> headers, String body
     boolean exceedsContext() {
         return status() >= 400
                 && status() != 429
-                && mentions("context[ _](?:length|size|window)|(?:prompt|input) is too long|\\bn_ctx\\b");
+                && mentions(
+                        "context[ _](?:length|size|window)|(?:prompt|input) is too long|input token count|\\bn_ctx\\b");
     }
 
     /// The provider's own words; may be empty, and may contain the key.
@@ -90,11 +95,28 @@ record ProviderResponse(int httpStatus, Map<String, String> headers, String body
         return seconds(header("retry-after-ms"))
                 .map(wait -> wait.dividedBy(1000))
                 .or(() -> seconds(header("retry-after")))
-                .or(this::untilRetryDate)
                 .or(() -> seconds(error().findPath("retryDelay").asText().replaceFirst("s$", "")));
     }
 
-    String header(String name) {
+    /// Like OpenAI's SDK, Onsite repeats 408, 409, 429 and 5xx, waits as long as the provider asks, and otherwise backs
+    /// off exponentially. Unless a person is waiting, it outlasts a limit on requests per minute.
+    ///
+    /// @return empty if the request shouldn't be repeated
+    Optional<Duration> pauseBeforeRetry(int retries, boolean isUrgent) {
+        int status = status();
+        boolean isBusy = status == 429 || status == 503 || status == 529;
+        boolean mayPass = (isBusy || status == 408 || status == 409 || status >= 500)
+                && !isOutOfCredit()
+                && !header("x-should-retry").equals("false");
+        if (!mayPass || retries >= (isBusy && !isUrgent ? 6 : 2)) {
+            return Optional.empty();
+        }
+        Duration pauseMax = Duration.ofSeconds(isUrgent ? 10 : 120);
+        return Optional.of(retryAfter().orElse(Duration.ofSeconds(1L << retries)))
+                .filter(pause -> pause.compareTo(pauseMax) <= 0);
+    }
+
+    private String header(String name) {
         return headers.getOrDefault(name, "").strip();
     }
 
@@ -102,20 +124,6 @@ record ProviderResponse(int httpStatus, Map<String, String> headers, String body
         return number.matches("\\d{1,12}(?:\\.\\d{1,9})?")
                 ? Optional.of(Duration.parse("PT" + number + "S"))
                 : Optional.empty();
-    }
-
-    /// Measured by the provider's clock, which may differ from ours.
-    private Optional<Duration> untilRetryDate() {
-        try {
-            Duration wait = Duration.between(date("date"), date("retry-after"));
-            return Optional.of(wait.isNegative() ? Duration.ZERO : wait);
-        } catch (DateTimeParseException e) {
-            return Optional.empty();
-        }
-    }
-
-    private ZonedDateTime date(String name) {
-        return ZonedDateTime.parse(header(name), DateTimeFormatter.RFC_1123_DATE_TIME);
     }
 
     private JsonNode error() {
@@ -128,10 +136,18 @@ record ProviderResponse(int httpStatus, Map<String, String> headers, String body
 
     /// Gemini wraps an error in a list.
     JsonNode json() {
+        JsonNode json = parse(body);
+        return json.isArray() ? json.path(0) : json;
+    }
+
+    /// A missing node unless the whole text is one JSON value.
+    static JsonNode parse(String text) {
         try {
-            JsonNode json = Json.MAPPER.readTree(body);
-            return json.isArray() ? json.path(0) : json;
-        } catch (IOException e) {
+            return Json.MAPPER
+                    .reader()
+                    .with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+                    .readTree(text);
+        } catch (IOException _) {
             return MissingNode.getInstance();
         }
     }

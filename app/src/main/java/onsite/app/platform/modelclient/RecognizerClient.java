@@ -48,7 +48,7 @@ public record RecognizerClient(LlmEndpoint server) {
                     server.address() + " doesn't transcribe. For whisper.cpp, the address ends in /inference.");
         }
         if (response.status() != 200) {
-            throw new IOException(errors.explain(response, Dialect.Server.UNKNOWN));
+            throw new IOException(errors.explain(response));
         }
         if (!response.json().path("text").isTextual()) {
             throw new IOException(server.address() + " didn't reply with a transcript.");

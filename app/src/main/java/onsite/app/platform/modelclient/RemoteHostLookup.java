@@ -65,6 +65,19 @@ final class RemoteHostLookup {
         }
     }
 
+    /// The most tokens that the model takes, or 0 if Ollama doesn't say. Empty unless its own API answers.
+    static Optional<Integer> ollamaContext(LlmEndpoint server) {
+        try {
+            JsonNode model = show(server, System.nanoTime() + REQUEST_PATIENCE.toNanos());
+            JsonNode facts = model.path("model_info");
+            int context = facts.path(facts.path("general.architecture").asText() + ".context_length")
+                    .asInt();
+            return model.has("details") || facts.isObject() ? Optional.of(context) : Optional.empty();
+        } catch (IOException _) {
+            return Optional.empty();
+        }
+    }
+
     private static final class ServerError extends IOException {
         private static final long serialVersionUID = 1;
     }

@@ -5,6 +5,6 @@ public enum ReplyFormat {
     TEXT,
     /// Any JSON object.
     JSON,
-    /// An interviewer's turn. It has a schema, and the candidate is waiting, so the model shouldn't think long.
+    /// The same as [#JSON].
     TURN
 }

@@ -9,7 +9,7 @@
       <button class="small without-script">Refresh</button>
     </form>
   @elseif(check.passed())
-    <p id="check-result"><b>Passed.</b> It can interview, take notes and grade.</p>
+    <p id="check-result"><b>Passed.</b> ${check.lacksTools() ? "It can take notes and grade. It can't interview, because it doesn't call tools." : "It can interview, take notes and grade."}</p>
   @else
     <p id="check-result">
       @if(check.result().isPresent())

@@ -50,7 +50,11 @@ public record LanguageModelForm(
 
     /// For the fold, which is often closed.
     public String summary() {
-        return note() + (check.filter(it -> !it.passed() && !it.running()).isPresent() ? ", not interviewing" : "");
+        return note()
+                + (check.filter(it -> it.lacksTools() || (!it.passed() && !it.running()))
+                                .isPresent()
+                        ? ", not interviewing"
+                        : "");
     }
 
     public String note() {

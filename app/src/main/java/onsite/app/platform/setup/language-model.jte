@@ -45,6 +45,6 @@
   </p>
   <details class="more" id="sample-request">
     <summary>A sample request</summary>
-    <pre class="value" tabindex="0" role="group" aria-label="A sample request">${onsite.app.platform.modelclient.ModelTurns.sample().text()}</pre>
+    <pre class="value" tabindex="0" role="group" aria-label="A sample request">${onsite.app.platform.modelclient.SampleTurn.text()}</pre>
   </details>
 </div>

@@ -274,7 +274,7 @@ class WhatIHeardTest {
             chat.choose(round.api(), "untried");
             try {
                 assertThat(round.select("#built-in").text())
-                        .contains("built-in interviewer", "untried hasn't passed the check");
+                        .contains("guided round", "untried hasn't passed the check");
             } finally {
                 round.api().form("/setup/language-model/off", Map.of());
             }

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
+import java.util.stream.Stream;
 import onsite.app.ApiClient;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
@@ -48,7 +49,7 @@ public final class ChatServer implements AutoCloseable {
     private final List<Request> requests = new CopyOnWriteArrayList<>();
     private final List<Request> checks = new CopyOnWriteArrayList<>();
     private final CountDownLatch closed = new CountDownLatch(1);
-    private volatile Behavior behavior = _ -> saying("Why?");
+    private volatile Behavior behavior = ChatServer::passingTheTest;
     private volatile Behavior aboutModels = _ -> new Response(404, "{}");
     private volatile Behavior aboutCheck = _ -> new Response(401, "{}");
     private volatile MockStream.Hold hold = MockStream.Hold.released();
@@ -65,6 +66,16 @@ public final class ChatServer implements AutoCloseable {
         var body = JSON.createObjectNode();
         body.putArray("choices").addObject().putObject("message").put("content", text);
         return new Response(200, body.toString());
+    }
+
+    /// Calls the tool of Setup's connection test, and otherwise says "Why?".
+    public static Response passingTheTest(Request request) {
+        String tool = request.body().at("/tools/0/function/name").asText();
+        if (!tool.equals("run_sample_tests") || request.body().findValue("tool_call_id") != null) {
+            return saying("Why?");
+        }
+        return responding("data: {'choices':[{'delta':{'tool_calls':[{'index':0,'id':'call_1','type':'function',"
+                + "'function':{'name':'" + tool + "','arguments':'{}'}}]},'finish_reason':'tool_calls'}]}\n\n");
     }
 
     /// @param json the whole response, with single quotes
@@ -123,7 +134,7 @@ public final class ChatServer implements AutoCloseable {
         form.putIfAbsent("address", address());
         Behavior before = behavior;
         int earlier = requests.size();
-        behave(_ -> saying("Hello."));
+        behave(ChatServer::passingTheTest);
         assertThat(api.form("/setup/language-model", form).body()).contains("It works");
         behave(before);
         requests.subList(earlier, requests.size()).clear();
@@ -199,9 +210,10 @@ public final class ChatServer implements AutoCloseable {
         try (exchange) {
             var request = new Request(
                     exchange.getRequestURI().getPath(),
-                    exchange.getRequestHeaders()
-                            .getOrDefault("Authorization", List.of(""))
-                            .getFirst(),
+                    Stream.of("Authorization", "x-api-key", "x-goog-api-key")
+                            .flatMap(name -> exchange.getRequestHeaders().getOrDefault(name, List.of()).stream())
+                            .findFirst()
+                            .orElse(""),
                     JSON.readTree(exchange.getRequestBody()));
             Response response = respond(request);
             if (streams

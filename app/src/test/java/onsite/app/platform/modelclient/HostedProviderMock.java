@@ -41,7 +41,9 @@ abstract class HostedProviderMock implements AutoCloseable {
     abstract Answer models(HttpExchange exchange);
 
     /// Answers a chat request. The key is null if there is no bearer token; unreadable JSON is a missing node.
-    abstract Answer chat(@Nullable String key, JsonNode request);
+    Answer chat(@Nullable String key, JsonNode request) {
+        return new Answer(404, object());
+    }
 
     String address() {
         return "http://127.0.0.1:" + server.getAddress().getPort() + base;

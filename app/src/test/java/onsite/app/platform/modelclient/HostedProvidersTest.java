@@ -19,8 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class HostedProvidersTest {
 
     private static final Duration PATIENCE = Duration.ofMinutes(1);
-    private static final List<Message> SAMPLE =
-            List.of(new Message("user", ModelTurns.sample().text()));
+    private static final List<Message> SAMPLE = List.of(new Message("user", "Reply in JSON."));
 
     static Stream<Named<Callable<HostedProviderMock>>> providers() {
         return Stream.of(
@@ -30,12 +29,17 @@ class HostedProvidersTest {
                 Named.of("OpenRouter", OpenRouterMock::new));
     }
 
+    /// [ProviderProtocolsTest] has the others' own protocols.
+    static Stream<Named<Callable<HostedProviderMock>>> withOpenAisProtocol() {
+        return Stream.of(Named.of("OpenAI", OpenAiMock::new), Named.of("OpenRouter", OpenRouterMock::new));
+    }
+
     private static LlmEndpoint endpoint(HostedProviderMock provider, String model, String key) {
         return new LlmEndpoint(URI.create(provider.address()), model, key);
     }
 
     private static LanguageModelClient client(LlmEndpoint server) {
-        return new LanguageModelClient(server, ModelLimits.USUAL, DialectMemory.unsaved(), Meter.NONE);
+        return TestClients.of(server, ModelLimits.USUAL);
     }
 
     @ParameterizedTest
@@ -49,18 +53,16 @@ class HostedProvidersTest {
     }
 
     @ParameterizedTest
-    @MethodSource("providers")
+    @MethodSource("withOpenAisProtocol")
     void eachModelRepliesAndNothingIsRefusedTwice(Callable<HostedProviderMock> start) throws Exception {
         try (HostedProviderMock provider = start.call()) {
             for (String name : provider.chatModels()) {
                 List<TokenUsage> used = new ArrayList<>();
-                LanguageModelClient model = client(endpoint(provider, name, HostedProviderMock.KEY))
-                        .with(DialectMemory.unsaved(), new Meter() {
-                            @Override
-                            public void count(TokenUsage usage) {
-                                used.add(usage);
-                            }
-                        });
+                LanguageModelClient model = TestClients.of(
+                        endpoint(provider, name, HostedProviderMock.KEY),
+                        ModelLimits.USUAL,
+                        ModelProfile.of(ServerKind.OPENAI),
+                        used);
                 replyInEachFormat(model);
                 int refused = provider.refused();
                 replyInEachFormat(model);
@@ -71,26 +73,26 @@ class HostedProvidersTest {
                                 .at("/response_format/type")
                                 .asText())
                         .as(name)
-                        .isEqualTo("json_schema");
+                        .isEqualTo("json_object");
                 assertThat(used).allMatch(usage -> usage.prompt() == 1_200 && usage.reply() >= 30);
             }
         }
     }
 
     private static void replyInEachFormat(LanguageModelClient model) throws Exception {
-        for (ReplyFormat format : ReplyFormat.values()) {
+        for (ReplyFormat format : List.of(ReplyFormat.TEXT, ReplyFormat.JSON)) {
             assertThat(model.reply(SAMPLE, format)).isEqualTo(HostedProviderMock.REPLY);
         }
     }
 
     @ParameterizedTest
-    @MethodSource("providers")
+    @MethodSource("withOpenAisProtocol")
     void aWrongKeyIsCalledThat(Callable<HostedProviderMock> start) throws Exception {
         try (HostedProviderMock provider = start.call()) {
             LanguageModelClient model =
                     client(endpoint(provider, provider.chatModels().getFirst(), "sk-wrong-0123456789"));
 
-            assertThatThrownBy(() -> model.test("Hello")).hasMessageContaining("rejected your key");
+            assertThatThrownBy(() -> model.reply(SAMPLE, ReplyFormat.TEXT)).hasMessageContaining("rejected your key");
             assertThat(provider.refused()).isEqualTo(1);
         }
     }
@@ -115,7 +117,7 @@ class HostedProvidersTest {
         try (var provider = new OpenAiMock()) {
             LanguageModelClient model = client(endpoint(provider, OpenAiMock.RESPONSES_ONLY, HostedProviderMock.KEY));
 
-            assertThatThrownBy(() -> model.reply(SAMPLE, ReplyFormat.TURN))
+            assertThatThrownBy(() -> model.reply(SAMPLE, ReplyFormat.JSON))
                     .hasMessageContaining("only works with OpenAI's Responses API");
         }
     }

@@ -34,7 +34,7 @@ class LanguageModelClientTest {
     private static final Duration PATIENT = Duration.ofMinutes(1);
 
     private final ChatServer server;
-    private final DialectMemory dialect = DialectMemory.unsaved();
+    private ModelProfile profile = ModelProfile.of(ServerKind.OPENAI);
 
     LanguageModelClientTest() throws IOException {
         server = new ChatServer();
@@ -50,12 +50,13 @@ class LanguageModelClientTest {
     }
 
     private String reply(Duration patience, String key, Message... messages) throws LanguageModelClient.Unavailable {
-        return new LanguageModelClient(
-                        new LlmEndpoint(URI.create(server.address()), "tiny", key),
-                        new ModelLimits(patience, 50, 16_384),
-                        dialect,
-                        Meter.NONE)
-                .reply(List.of(messages), ReplyFormat.TEXT);
+        return model("tiny", key, new ModelLimits(patience, 50, 16_384)).reply(List.of(messages), ReplyFormat.TEXT);
+    }
+
+    /// Knows what the earlier ones have learned.
+    private LanguageModelClient model(String name, String key, ModelLimits limits) {
+        return TestClients.of(new LlmEndpoint(URI.create(server.address()), name, key), limits)
+                .with(Meter.NONE, profile, learned -> profile = learned);
     }
 
     @Test
@@ -67,7 +68,8 @@ class LanguageModelClientTest {
         assertThat(sent.path()).isEqualTo("/v1/chat/completions");
         assertThat(sent.authorization()).isEqualTo("Bearer " + KEY);
         assertThat(sent.body().toString()).isEqualTo("""
-                        {"model":"tiny","stream":false,"messages":[{"role":"user","content":"Hello"}],"max_tokens":50}\
+                        {"model":"tiny","messages":[{"role":"user","content":"Hello"}],"stream":true,\
+                        "stream_options":{"include_usage":true},"max_tokens":50,"reasoning_effort":"none"}\
                         """);
     }
 
@@ -117,6 +119,7 @@ class LanguageModelClientTest {
                 "[{'type':'thinking','thinking':[{'type':'text','text':'Hm?'}]},{'type':'text','text':'Why?'}]"
             })
     void thoughtsAreNeverSaid(String content) throws Exception {
+        server.neverStream();
         server.behave(_ -> ChatServer.responding("{'choices':[{'message':{'content':" + content + "}}]}"));
 
         assertThat(reply(PATIENT)).isEqualTo("Why?");
@@ -177,83 +180,134 @@ class LanguageModelClientTest {
                 .isEqualTo("Hi");
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "fp_ollama, 4096, 4200, true",
-        "fp_ollama, 2050, 2200, true",
-        "fp_ollama, 2048, 1500, false",
-        "fp_ollama, 4000, 4200, false",
-        "fp_other, 4096, 4200, false"
-    })
-    void ollamasCutIsKnownByItsSize(String fingerprint, int tokens, int words, boolean cut) {
-        String body = ChatServer.responding(
-                        "{'system_fingerprint':'%s','choices':[{'message':{}}],'usage':{'prompt_tokens':%d}}"
-                                .formatted(fingerprint, tokens))
-                .body();
-
-        assertThat(ChatCompletion.parse(body)
-                        .orElseThrow()
-                        .missedPartOf(List.of(new Message("user", "why ".repeat(words)))))
-                .isEqualTo(cut);
-    }
-
-    private String turn() throws LanguageModelClient.Unavailable {
-        var endpoint = new LlmEndpoint(URI.create(server.address()), "tiny", "");
-        return new LanguageModelClient(endpoint, ModelLimits.USUAL, dialect, Meter.NONE)
-                .reply(List.of(new Message("user", "Hello")), ReplyFormat.TURN);
+    private String askForJson() throws LanguageModelClient.Unavailable {
+        return model("tiny", "", ModelLimits.USUAL).reply(List.of(new Message("user", "Hello")), ReplyFormat.JSON);
     }
 
     @Test
-    void aTurnAsksForASchemaAndNoThinkingUntilTheServerRefuses() throws Exception {
-        server.behave(request ->
-                request.body().has("reasoning_effort") || request.body().has("response_format")
-                        ? new Response(422, "Extra inputs are not permitted")
-                        : ChatServer.saying("Hi"));
+    void jsonThatArrivesAsThoughtsIsUsedButNoOtherThoughtIs() throws Exception {
+        server.neverStream();
+        String reply = "{'choices':[{'finish_reason':'stop','message':{'content':'','reasoning_content':'%s'}}]}";
 
-        assertThat(turn()).isEqualTo("Hi");
+        server.behave(_ -> ChatServer.responding(reply.formatted("{\\'say\\': 1}")));
+        assertThat(askForJson()).isEqualTo("{\"say\": 1}");
+        assertThatThrownBy(() -> reply(PATIENT)).hasMessageContaining("empty reply");
+
+        server.behave(_ -> ChatServer.responding(reply.formatted("{} would do, but they seem nervous.")));
+        assertThatThrownBy(this::askForJson).hasMessageContaining("empty reply");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "reasoning_effort, Extra inputs are not permitted",
+        "reasoning_effort, Unrecognized request argument supplied: reasoning_effort",
+        "response_format, response_format.type must be json_schema or text"
+    })
+    void aRequestAsksForJsonAndNoThinkingUntilTheServerRefuses(String field, String refusal) throws Exception {
+        server.behave(request -> request.body().has(field) ? new Response(422, refusal) : ChatServer.saying("Hi"));
+
+        assertThat(askForJson()).isEqualTo("Hi");
         JsonNode first = server.requests().getFirst().body();
         assertThat(first.path("reasoning_effort").asText()).isEqualTo("none");
-        assertThat(first.at("/response_format/json_schema/schema/required").toString())
-                .contains("moveOn");
+        assertThat(first.at("/response_format/type").asText()).isEqualTo("json_object");
 
         server.requests().clear();
-        assertThat(turn()).isEqualTo("Hi");
+        assertThat(askForJson()).isEqualTo("Hi");
         assertThat(server.requests()).hasSize(1);
     }
 
     @Test
-    void ollamaIsToldItsContextAndNotToThink() throws Exception {
+    void aBackgroundRequestMayThinkFreely() throws Exception {
+        model("tiny", "", ModelLimits.USUAL).inBackground(ReplyFormat.TEXT).reply(List.of("Hello"));
+
+        assertThat(server.requests().getFirst().body().has("reasoning_effort")).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {400, 500})
+    void withoutASystemRoleTheInstructionsJoinTheFirstMessage(int status) throws Exception {
+        server.behave(request -> request.body().findValuesAsText("role").contains("system")
+                ? new Response(status, "System role not supported")
+                : ChatServer.saying("Hi"));
+
+        for (int i = 0; i < 2; i++) {
+            assertThat(reply(PATIENT, KEY, new Message("system", "Help."), new Message("user", "Why?")))
+                    .isEqualTo("Hi");
+        }
+        assertThat(server.requests()).hasSize(3);
+        assertThat(server.requests().getLast().text()).isEqualTo("Help.\n\nWhy?");
+    }
+
+    @Test
+    void llamaCppsTemplateIsToldNotToThink() throws Exception {
+        server.behave(_ -> ChatServer.responding(
+                "{'system_fingerprint':'b7100-1a2b3c4','choices':[{'message':{'content':'Hi'}}]}"));
+        reply(PATIENT);
+        reply(PATIENT);
+
+        assertThat(server.requests().getLast().body().path("chat_template_kwargs"))
+                .hasToString("{\"enable_thinking\":false}");
+    }
+
+    private void beOllama(int context) {
+        server.describeModels(_ -> ChatServer.responding(
+                "{'model_info':{'general.architecture':'qwen3','qwen3.context_length':" + context + "}}"));
         server.behave(request -> ChatServer.responding(
                 request.path().equals("/api/chat")
                         ? "{'message':{'content':'Whole'},'done':true}"
                         : "{'system_fingerprint':'fp_ollama','choices':[{'message':{'content':'Cut'}}]}"));
+    }
 
-        assertThat(turn()).isEqualTo("Whole");
-        assertThat(turn()).isEqualTo("Whole");
+    @Test
+    void ollamaIsToldItsContextAndNotToThink() throws Exception {
+        beOllama(131_072);
+
+        assertThat(askForJson()).isEqualTo("Whole");
+        assertThat(askForJson()).isEqualTo("Whole");
         assertThat(server.requests()).hasSize(3);
         JsonNode sent = server.requests().getLast().body();
         assertThat(sent.at("/options/num_ctx").asInt()).isEqualTo(16_384);
-        assertThat(sent.path("think").toString()).isEqualTo("false");
-        assertThat(sent.at("/format/type").asText()).isEqualTo("object");
+        assertThat(sent.path("think")).hasToString("false");
+        assertThat(sent.path("truncate")).hasToString("false");
+        assertThat(sent.path("format").asText()).isEqualTo("json");
+
+        model("gpt-oss:20b", "", ModelLimits.USUAL).reply(List.of(new Message("user", "Hello")), ReplyFormat.TEXT);
+        assertThat(server.requests().getLast().body().path("think").asText()).isEqualTo("low");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            131072 | 15000 | 32768 | raise “context” in language-model.properties above 32,768 tokens
+            40960  | 90000 | 40960 | takes more than 40,960 tokens: “context”
+            8192   | 1     | 8192  | takes more than 8,192 tokens
+            """)
+    void ollamasContextGrowsWithTheRequestUpToTheModels(int max, int words, int context, String advice)
+            throws Exception {
+        beOllama(max);
+        var request = new Message("user", "why ".repeat(words));
+
+        reply(PATIENT, KEY, request);
+        assertThat(server.requests().getLast().body().at("/options/num_ctx").asInt())
+                .isEqualTo(context);
+
+        server.behave(_ -> new Response(400, "{\"error\":\"the input length exceeds the context length\"}"));
+        assertThatThrownBy(() -> reply(PATIENT, KEY, request)).hasMessageContaining(advice);
     }
 
     @Test
     void ollamaBehindAProxyKeepsTheOpenAiProtocol() throws Exception {
-        server.behave(request -> request.path().equals("/api/chat")
-                ? new Response(404, "404 page not found")
-                : ChatServer.responding("{'system_fingerprint':'fp_ollama','choices':[{'message':{'content':'Hi'}}]}"));
+        server.behave(_ ->
+                ChatServer.responding("{'system_fingerprint':'fp_ollama','choices':[{'message':{'content':'Hi'}}]}"));
 
-        assertThat(turn()).isEqualTo("Hi");
-        server.requests().clear();
-        assertThat(turn()).isEqualTo("Hi");
+        assertThat(askForJson()).isEqualTo("Hi");
         assertThat(server.requests()).hasSize(1);
     }
 
     @Test
-    void adviceAboutOllamasContextNamesItsSlider() {
-        var errors = new ProviderErrors(new LlmEndpoint(URI.create(server.address()), "tiny", ""));
+    void anEndlessReplyIsCutOff() {
+        server.behave(_ -> new Response(200, "x".repeat(5 << 20)));
 
-        assertThat(errors.contextTooSmall(Dialect.Server.OLLAMA)).contains("slider", "OLLAMA_CONTEXT_LENGTH");
+        assertThatThrownBy(() -> reply(PATIENT)).hasMessageContaining("got no reply");
     }
 
     @Test
@@ -274,8 +328,7 @@ class LanguageModelClientTest {
         secure.start();
         String address = "https://127.0.0.1:" + secure.getAddress().getPort();
         try {
-            var model = new LanguageModelClient(
-                    new LlmEndpoint(URI.create(address), "tiny", ""), ModelLimits.USUAL, dialect, Meter.NONE);
+            var model = TestClients.of(new LlmEndpoint(URI.create(address), "tiny", ""), ModelLimits.USUAL);
             assertThatThrownBy(() -> model.reply(List.of(new Message("user", "Hello")), ReplyFormat.TEXT))
                     .hasMessageContainingAll("doesn't trust the certificate", "trustStore");
             assertThatThrownBy(() -> new ModelDownloader(address)
@@ -339,7 +392,7 @@ class LanguageModelClientTest {
     @Test
     void oneLongRequestDoesNotRemoveTheLimitForGood() throws Exception {
         server.behave(_ ->
-                server.requests().size() == 1 ? new Response(400, "context_length_exceeded") : ChatServer.saying("Hi"));
+                server.requests().size() == 1 ? new Response(400, "max_tokens is too large") : ChatServer.saying("Hi"));
         reply(PATIENT);
         reply(PATIENT);
 

@@ -3,13 +3,13 @@ package onsite.app.platform.modelclient;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.failsafe.spi.Scheduler;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
 import onsite.app.platform.modelclient.ChatServer.Response;
 import onsite.app.platform.modelclient.LanguageModelClient.Message;
 import org.junit.jupiter.api.AfterEach;
@@ -37,11 +37,8 @@ class ProviderFailuresTest {
     }
 
     private LanguageModelClient model(String name) {
-        return new LanguageModelClient(
-                new LlmEndpoint(URI.create(server.address()), name, KEY),
-                new ModelLimits(HOUR, 50, 16_384),
-                DialectMemory.unsaved(),
-                Meter.NONE);
+        return TestClients.of(
+                new LlmEndpoint(URI.create(server.address()), name, KEY), new ModelLimits(HOUR, 50, 16_384));
     }
 
     private void ask() throws Exception {
@@ -52,10 +49,10 @@ class ProviderFailuresTest {
     @CsvSource(delimiter = '|', textBlock = """
             400 | [{"error":{"code":400,"message":"API key not valid."}}] | 1 | rejected your key. It says: “API key not valid.”
             400 | {"error":{"message":"Your credit balance is too low."}} | 1 | out of credit. It says: “Your credit
-            400 | {"error":"n_keep: 5000 >= n_ctx: 4096"}                 | 2 | 16,384 tokens
+            400 | {"error":"n_keep: 5000 >= n_ctx: 4096"}                 | 1 | 16,384 tokens
             402 | {"error":{"code":402,"message":"Add credits."}}         | 1 | out of credit. It says: “Add credits.”
             403 | {"error":{"message":"Flagged by moderation."}}          | 1 | refused this request. It says: “Flagged
-            422 | {"detail":"Unknown field."}                             | 1 | status 422. It says: “Unknown field.”
+            422 | {"detail":"Unknown field."}                             | 2 | status 422. It says: “Unknown field.”
             429 | {"error":{"code":"insufficient_quota"}}                 | 1 | out of credit
             429 | {"error":{"message":"Failed","metadata":{"raw":"Full"}}} | 3 | your quota. It says: “Failed: Full”
             503 | Loading model                                           | 3 | try again later. It says: “Loading model”
@@ -63,8 +60,11 @@ class ProviderFailuresTest {
             200 | {"error":{"code":502}}                                  | 3 | failed with status 502, so try again
             200 | {"choices":[{"finish_reason":"error","message":{"content":"Hi"}}]} | 3 | try again later
             200 | {"choices":[{"finish_reason":"content_filter","message":{}}]}      | 1 | content filter
+            200 | {"choices":[{"finish_reason":"content_filter: PROHIBITED_CONTENT","index":0}]} | 1 | content filter
+            200 | {"choices":[{"finish_reason":"SAFETY","message":{"content":""}}]}  | 1 | content filter
             """)
     void anErrorGivesItsReasonAndIsRetriedOnlyIfItMayPass(int status, String body, int requests, String reason) {
+        server.neverStream();
         server.behave(_ -> new Response(status, body));
 
         assertThatThrownBy(this::ask).hasMessageContaining(reason);
@@ -100,35 +100,38 @@ class ProviderFailuresTest {
     @CsvSource(delimiter = '|', textBlock = """
             retry-after    | 7                             | {} | PT7S
             retry-after-ms | 1500                          | {} | PT1.5S
-            retry-after    | Thu, 10 Dec 2026 08:00:30 GMT | {} | PT30S
             retry-after    | soon | [{"error":{"details":[{},{"retryDelay":"41s"}]}}] | PT41S
             """)
-    void itWaitsAsLongAsTheProviderAsksButNotPastTheDeadline(String header, String value, String body, Duration wait) {
-        var response = new ProviderResponse(429, Map.of(header, value, "date", "Thu, 10 Dec 2026 08:00:00 GMT"), body);
-
-        assertThat(waits(response, HOUR))
+    void itWaitsAsLongAsTheProviderAsks(String header, String value, String body, Duration wait) {
+        assertThat(waits(new ProviderResponse(429, Map.of(header, value), body)))
                 .isNotEmpty()
-                .allSatisfy(each -> assertThat(each).isBetween(wait, wait.plusMillis(200)));
-        assertThat(waits(response, wait)).isEmpty();
+                .containsOnly(wait);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, 4", "11, 3600"})
+    void nobodyWaitsPastTheDeadlineOrForLong(int retryAfter, int patience) {
+        server.behave(_ -> new Response(429, "{}", retryAfter));
+        LanguageModelClient model = TestClients.of(
+                new LlmEndpoint(URI.create(server.address()), "tiny", KEY),
+                ModelLimits.USUAL.withPatience(Duration.ofSeconds(patience)));
+
+        assertThatThrownBy(() -> model.reply(List.of(new Message("user", "Hello")), ReplyFormat.TEXT))
+                .hasMessageContaining("Try again in 1 minute.");
+        assertThat(server.requests()).hasSize(1);
     }
 
     /// The pauses between the attempts of a background request that always gets this response.
-    private static List<Duration> waits(ProviderResponse response, Duration left) {
-        List<Duration> waits = new ArrayList<>();
-        Retries.BACKGROUND
-                .within(() -> left)
-                .with((task, delay, unit) -> {
-                    waits.add(Duration.of(delay, unit.toChronoUnit()));
-                    return Scheduler.DEFAULT.schedule(task, 0, unit);
-                })
-                .getAsync(() -> response)
-                .join();
-        return waits.stream().filter(Duration::isPositive).toList();
+    private static List<Duration> waits(ProviderResponse response) {
+        return IntStream.range(0, 100)
+                .mapToObj(retries -> response.pauseBeforeRetry(retries, false))
+                .flatMap(Optional::stream)
+                .toList();
     }
 
     @Test
     void withoutAHintABackgroundRequestBacksOffForMoreThanAMinute() {
-        List<Duration> waits = waits(new ProviderResponse(429, Map.of(), ""), HOUR);
+        List<Duration> waits = waits(new ProviderResponse(429, Map.of(), ""));
 
         assertThat(waits).hasSize(6).isSorted();
         assertThat(waits.stream().mapToLong(Duration::toMillis).sum()).isBetween(61_000L, 80_000L);

@@ -24,7 +24,7 @@ class StreamingTest {
     private static final String TEXT = "You found the bug yourself.\nNext time, say what it costs — “O(n)” 🙂.";
 
     private final ChatServer server;
-    private final DialectMemory dialect = DialectMemory.unsaved();
+    private ServerKind kind = ServerKind.OPENAI;
     private final List<String> seen = new ArrayList<>();
     private final List<TokenUsage> used = new ArrayList<>();
 
@@ -39,27 +39,22 @@ class StreamingTest {
     }
 
     private LanguageModelClient model(Duration patience) {
-        return new LanguageModelClient(
+        return TestClients.of(
                 new LlmEndpoint(URI.create(server.address()), "tiny", KEY),
                 new ModelLimits(patience, 50, 16_384),
-                dialect,
-                new Meter() {
-                    @Override
-                    public void count(TokenUsage usage) {
-                        used.add(usage);
-                    }
-                });
+                ModelProfile.of(kind),
+                used);
     }
 
     private String stream() throws Unavailable {
         return model(Duration.ofMinutes(1)).stream("Hello", seen::add);
     }
 
-    private void speak(Dialect.Server kind) {
-        dialect.learn(Dialect.FIRST.with(kind));
+    private void speak(ServerKind kind) {
+        this.kind = kind;
         server.behave(
                 _ -> ChatServer.responding(
-                        kind == Dialect.Server.OLLAMA
+                        kind == ServerKind.OLLAMA
                                 ? "{'message':{'content':'One two three four.'},'done':true,'prompt_eval_count':12,'eval_count':5}"
                                 : "{'choices':[{'message':{'content':'One two three four.'}}],'usage':{'prompt_tokens':12,'completion_tokens':5}}"));
     }
@@ -78,8 +73,8 @@ class StreamingTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"PLAIN", "OLLAMA"})
-    void aStreamIsMetered(Dialect.Server kind) throws Exception {
+    @EnumSource(names = {"OPENAI", "OLLAMA"})
+    void aStreamIsMetered(ServerKind kind) throws Exception {
         speak(kind);
 
         assertThat(stream()).isEqualTo("One two three four.");
@@ -96,12 +91,31 @@ class StreamingTest {
     }
 
     @Test
+    void onlyHarmonysFinalChannelIsShown() throws Exception {
+        server.behave(_ -> ChatServer.saying("<|channel|>analysis<|message|>Let me think.<|end|>"
+                + "<|start|>assistant<|channel|>final<|message|>Use a map.<|return|>"));
+
+        assertThat(stream()).isEqualTo("Use a map.");
+        assertThat(seen).allMatch("Use a map."::startsWith);
+    }
+
+    @Test
+    void aModelThatStartsWithUnmarkedThoughtsIsOnlyShownAfterThemFromThenOn() throws Exception {
+        server.behave(_ -> ChatServer.saying("They seem nervous to me.</think>Take your time with it."));
+        LanguageModelClient model = model(Duration.ofMinutes(1));
+        model.stream("Hello", _ -> {});
+
+        model.stream("Hello", seen::add);
+        assertThat(seen).hasSizeGreaterThan(1).allMatch("Take your time with it."::startsWith);
+    }
+
+    @Test
     void aServerMayReplyInOnePiece() throws Exception {
         server.neverStream();
         server.behave(_ -> ChatServer.responding("{\n 'choices': [\n  {'message': {'content': 'Hi there.'}}\n ]\n}\n"));
 
         assertThat(stream()).isEqualTo("Hi there.");
-        assertThat(seen).containsExactly("Hi there.");
+        assertThat(seen).endsWith("Hi there.").allMatch("Hi there."::startsWith);
     }
 
     @Test
@@ -123,34 +137,24 @@ class StreamingTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "stream_options, Unknown field stream_options",
-        "stream_options, Bad request",
-        "stream, You must be verified to stream this model"
-    })
+    @CsvSource({"stream_options, Unknown field stream_options", "stream, You must be verified to stream this model"})
     void aRefusedFieldIsLeftOutFromThenOn(String field, String refusal) throws Exception {
         server.behave(request -> request.body().path(field).toString().contains("true")
                 ? new Response(400, refusal)
                 : ChatServer.saying(TEXT));
 
-        assertThat(stream()).isEqualTo(TEXT);
-        assertThat(stream()).isEqualTo(TEXT);
+        LanguageModelClient model = model(Duration.ofMinutes(1));
+
+        assertThat(model.stream("Hello", seen::add)).isEqualTo(TEXT);
+        assertThat(model.stream("Hello", seen::add)).isEqualTo(TEXT);
         assertThat(server.requests()).hasSize(3);
-        assertThat(RecordJson.read(RecordJson.write(dialect.get()), Dialect.class))
-                .isEqualTo(dialect.get());
-    }
-
-    @Test
-    void aDialectThatWasStoredBeforeStreamingStillApplies() {
-        String stored = """
-                {"server":"OLLAMA","tokenLimit":"max_tokens","effort":"none","schema":true,"json":true}""";
-
-        assertThat(RecordJson.read(stored, Dialect.class)).isEqualTo(Dialect.FIRST.with(Dialect.Server.OLLAMA));
+        assertThat(RecordJson.read(RecordJson.write(model.profile()), ModelProfile.class))
+                .isEqualTo(model.profile());
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"PLAIN", "OLLAMA"})
-    void aStreamThatBreaksOffOrFailsIsNotRepeated(Dialect.Server kind) {
+    @EnumSource(names = {"OPENAI", "OLLAMA"})
+    void aStreamThatBreaksOffOrFailsIsNotRepeated(ServerKind kind) {
         speak(kind);
 
         server.holdStreams().breakOff();

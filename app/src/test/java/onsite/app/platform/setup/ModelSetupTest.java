@@ -65,7 +65,7 @@ class ModelSetupTest {
         try (var chat = new ChatServer()) {
             chat.behave(request -> request.path().endsWith("/models")
                     ? new ChatServer.Response(200, MODELS)
-                    : ChatServer.saying("Hi"));
+                    : ChatServer.passingTheTest(request));
 
             Document listed = post(
                     "language-model/list",
@@ -73,9 +73,10 @@ class ModelSetupTest {
             assertThat(listed.select("#model option").eachText()).containsExactly("Choose one", "large", "tiny");
             Document saved = post("language-model", Map.of("address", chat.address(), "model", "large", "test", "yes"));
 
-            assertThat(saved.select("#tested").text()).isEqualTo("It works: large replied.");
+            assertThat(saved.select("#tested").text())
+                    .isEqualTo("It works: large calls tools, so it can interview once it has passed the check.");
             assertThat(chat.requests())
-                    .hasSize(2)
+                    .hasSize(3)
                     .allMatch(request -> request.authorization().equals("Bearer " + KEY));
         }
     }

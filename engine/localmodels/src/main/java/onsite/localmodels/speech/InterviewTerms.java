@@ -92,6 +92,18 @@ final class InterviewTerms {
         return "In this interview we talk about " + String.join(", ", terms) + ". Okay, go ahead.";
     }
 
+    /// Whether a transcript only has parts of the prompt for these terms, as Whisper's may for a clip without words.
+    /// One word or one term can be a whole answer, so it doesn't count.
+    static boolean onlyRepeatsPrompt(String transcript, List<String> terms) {
+        boolean mayBeAnswer = words(transcript.strip()).size() == 1
+                || terms.stream().anyMatch(term -> letters(term).equals(letters(transcript)));
+        String prompt = letters(prompt(terms));
+        return !terms.isEmpty()
+                && !mayBeAnswer
+                && !letters(transcript).isEmpty()
+                && Stream.of(transcript.split("[.!?]", -1)).allMatch(sentence -> prompt.contains(letters(sentence)));
+    }
+
     /// Aligns both transcripts by their longest common subsequence of words, and decides each difference.
     String respell(String plainText, String promptedText) {
         List<String> plain = words(SpokenComplexity.normalize(plainText));

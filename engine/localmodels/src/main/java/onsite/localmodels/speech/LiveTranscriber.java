@@ -71,10 +71,13 @@ public final class LiveTranscriber implements AutoCloseable {
         return exchange(load(recognizers.builtIn().orElseThrow()), clip, names).sentences();
     }
 
-    /// A server decodes only once, so nothing checks what a prompt adds. It only gets what the candidate has written.
+    /// A server decodes only once, so its prompt only has what the candidate has written.
     private static List<Utterance> ask(Recognizers.Server server, byte[] clip, OwnNames names) throws IOException {
         String text =
                 server.transcribe(Wav.of(clip), names.names().isEmpty() ? "" : InterviewTerms.prompt(names.names()));
+        if (InterviewTerms.onlyRepeatsPrompt(text, names.names())) {
+            return List.of();
+        }
         var time = new TimeRange(0, clip.length / AudioBuffer.BYTES_PER_MILLI);
         String words = SpokenComplexity.normalize(text.replaceAll("\\s+", " ").strip());
         return SentenceSegmenter.of(List.of(new Utterance(time, words)), List.of(time));

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class InterviewTermsTest {
     private static void staysAsHeard(String plain, String prompted) {
@@ -56,5 +58,19 @@ class InterviewTermsTest {
         staysAsHeard("It goes to click hows.", "It goes to ClickHouse.");
         assertThat(terms.respell("Retries are duplicated.", "Retries are deduplicated."))
                 .isEqualTo("Retries are duplicated.");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            In this interview we talk about Redis, load balancer. Okay, go ahead. | true
+            we talk about Redis                                                   | true
+            Okay, go ahead. Okay, go ahead.                                       | true
+            Load balancer.                                                        | false
+            Okay.                                                                 | false
+            Okay, go ahead. I'd put Redis in front.                               | false
+            """)
+    void aTranscriptMayOnlyRepeatThePrompt(String transcript, boolean repeats) {
+        assertThat(InterviewTerms.onlyRepeatsPrompt(transcript, List.of("Redis", "load balancer")))
+                .isEqualTo(repeats);
     }
 }
