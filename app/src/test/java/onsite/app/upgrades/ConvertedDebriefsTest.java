@@ -125,6 +125,23 @@ class ConvertedDebriefsTest {
     }
 
     @Test
+    void aReaderCantRaiseAYesByPoints() {
+        assertThat(measured("392jz72s0hrqa5cmm6tq3003b7").ceiling().map(Ceiling::grade))
+                .contains(Grade.YES);
+    }
+
+    @Test
+    void adviceWithoutAGradeStaysBelowLaterDebriefs() {
+        Debrief old = debrief("round/c0f7x9gqa1tq9m2mrjh2m7fgt5");
+        Debrief graded = debrief("round/fctg9xbagyan516rwe8kvzcc68");
+
+        Debrief second =
+                graded.withText("Second.").replacing(graded.withText("First.").replacing(old));
+
+        assertThat(second.text()).isEqualTo("Second.\n\n## Earlier advice\n\n" + old.text());
+    }
+
+    @Test
     void whatTheyReplaceIsGone() {
         String replaced = "('reading', 'coaching', 'self-review', 'advice', 'round-result', 'round-advice')";
 

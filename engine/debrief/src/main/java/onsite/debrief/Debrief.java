@@ -36,6 +36,8 @@ public record Debrief(
         Optional<Reader> reader,
         String words) {
 
+    private static final String EARLIER_ADVICE = "\n\n## Earlier advice\n\n";
+
     public Debrief {
         weaknesses = List.copyOf(weaknesses);
         confirmed = Collections.unmodifiableMap(new TreeMap<>(confirmed));
@@ -79,6 +81,16 @@ public record Debrief(
 
     public Debrief withText(String other) {
         return new Debrief(grade, counts, capped, role, level, better, other, weaknesses, confirmed, reader, words);
+    }
+
+    /// Takes over the advice of the debrief that it replaces, unless that came with a grade that didn't count.
+    public Debrief replacing(Debrief earlier) {
+        int kept = earlier.text.indexOf(EARLIER_ADVICE);
+        if (kept >= 0) {
+            return withText(text + earlier.text.substring(kept));
+        }
+        boolean isAdviceAlone = earlier.grade.isEmpty() && earlier.better.isEmpty() && !earlier.text.isBlank();
+        return isAdviceAlone ? withText(text + EARLIER_ADVICE + earlier.text) : this;
     }
 
     /// Keeps the advice for a candidate who now aims at another level, but not the grade.

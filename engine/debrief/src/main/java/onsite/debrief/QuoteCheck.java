@@ -27,11 +27,15 @@ public record QuoteCheck(Timeline timeline) {
     private static final String SINGLE =
             "(?<![\\p{L}\\p{N}])['‘]" + "(?<single>(?:[^'‘’\"“”`\\[\\n]++|(?<=\\p{L})['’](?=\\p{L})){1,100}+)['’]";
 
+    /// Words after one of these are attributed to the candidate, even without a number.
+    private static final String SAYING =
+            "said|wrote|answered|replied|claimed|admitted|added|asked|explained|insisted|mentioned|stated|told \\w+";
+
     /// In order: code, a block quote with a number, anything in quotation marks, and a number by itself. A number
     /// after any other quotation mark gets no link, because that would make an unchecked quote look checked.
     private static final Pattern TOKEN = Pattern.compile(CODE
             + "|(?m:^>\\h*+(?<block>[^\"“\\n\\[]{1,2000}?)" + NUMBER.formatted("blockLine") + "\\.?\\h*$)"
-            + "|(?<said>(?i:\\byou (?:said|wrote|answered|replied|claimed|told \\w+))[:,]?\\h[*_]{0,2})?"
+            + "|(?<said>(?i:\\byou (?:also )?(?:" + SAYING + "))[:,]?\\h[*_]{0,2})?"
             + "(?:" + DOUBLE + "|" + SINGLE + ")(?<after>[*_.,]{0,3})"
             + "(?:" + NUMBER.formatted("line") + ")?"
             + "|(?<=\\h)(?<![\"”’'][*_.,]{0,3}\\h)\\[(?<alone>\\d{1,5})](?!\\()");

@@ -35,6 +35,7 @@ class QuoteCheckTest {
                 "\"I love purple\" [2]",
                 "You said \"I love purple\".",
                 "You said 'I love purple'.",
+                "You also admitted 'I love purple'.",
                 "It's odd that you wrote ‘I don’t love purple’ there.",
                 "'I'd love purple' [2]",
                 "> I love purple [2]",

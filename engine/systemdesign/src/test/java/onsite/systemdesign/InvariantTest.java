@@ -63,7 +63,7 @@ class InvariantTest {
     void theGraderGetsTheInvariantsButNoGuessedRoute() {
         DesignMeasurement result = candidate.ends();
         assertThat(result.task()).contains("No double charge: ", "No charge without a record: ");
-        assertThat(facts(result, "Confirmed routes")).isEmpty();
+        assertThat(facts(result, "Routes, as read back to you")).isEmpty();
     }
 
     private static List<String> risks(DesignInterview interview, String drawing) {

@@ -19,6 +19,9 @@ final class Measurement {
     private static final String ASSESSMENT_RULE =
             "Companies set their own cutoffs. Onsite gives a yes from 80% with at least half of the problems solved, and a strong yes if you solve them all.";
 
+    /// A reader could lower the vote of the measurements, but never raise it.
+    private static final String BY_POINTS = "This round was scored by points, and they came to a yes.";
+
     /// The components of these four are the stored fields.
     private record Stored(
             long ended, List<String> judged, boolean counts, Optional<Difficulty> hardest, Measured measured) {}
@@ -53,8 +56,8 @@ final class Measurement {
         boolean isFriends = result.wordsVote().state() == WordsVote.State.NONE
                 && (result.scores().isEmpty() || round.isMostlyTalk());
         Optional<Ceiling> ceiling = result.measured()
-                .filter(vote -> !vote.isForHiring() && !isFriends)
-                .map(vote -> new Ceiling(vote, String.join(" ", headline)));
+                .filter(vote -> vote != Grade.STRONG_YES && !isFriends)
+                .map(vote -> new Ceiling(vote, vote.isForHiring() ? BY_POINTS : String.join(" ", headline)));
         Optional<Grade> alone = result.vote().filter(_ -> !result.wasGraded(round));
         var measured = new Measured(headline, facts(), ceiling, alone);
         var stored = new Stored(work.ended(), work.judged(), result.counts(), work.hardest(), measured);

@@ -95,8 +95,20 @@ public record RoundDebrief(MockUserContext mock, RoundState round, RoundResult r
         if (result.read().isPresent()) {
             return List.of(result.words() + ".");
         }
+        if (isJudging()) {
+            return List.of("Your code is with the judge.");
+        }
         List<String> measured = result.measured().headline();
         return measured.isEmpty() ? List.of(result.words() + ".") : measured;
+    }
+
+    /// Whether a submission has no verdict yet, so that the measurements would leave it out.
+    private boolean isJudging() {
+        return !result.settled()
+                && round.items().stream()
+                        .flatMap(item -> item.submissions().stream())
+                        .anyMatch(sent ->
+                                mock.sessions().scores().judgement(sent.id()).isEmpty());
     }
 
     /// What the round counts as, if the headline doesn't say that; may be empty.
@@ -104,7 +116,7 @@ public record RoundDebrief(MockUserContext mock, RoundState round, RoundResult r
         if (round.isRetry()) {
             return "Your first result stays as it was.";
         }
-        if (result.read().isPresent()) {
+        if (result.read().isPresent() || isJudging()) {
             return "";
         }
         if (result.vote().isPresent()) {
@@ -129,6 +141,9 @@ public record RoundDebrief(MockUserContext mock, RoundState round, RoundResult r
 
     /// With the measured headline, unless the page begins with that.
     public List<Fact> facts() {
+        if (isJudging()) {
+            return List.of();
+        }
         List<Fact> facts = new ArrayList<>();
         List<String> measured = result.measured().headline();
         if (!measured.isEmpty() && !measured.equals(headline())) {

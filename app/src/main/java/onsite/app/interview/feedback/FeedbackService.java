@@ -8,7 +8,6 @@ import onsite.app.platform.answers.SubjectSource;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.refusal.Refusals;
-import onsite.app.platform.rounds.DebriefStore;
 import onsite.debrief.Coach;
 import onsite.debrief.Debrief;
 import onsite.debrief.DebriefRequest;
@@ -83,7 +82,7 @@ public record FeedbackService(AppContext app, List<SubjectSource> sources) {
     void store(UserContext user, Subject subject, Debrief debrief) {
         user.journal().inTransaction(() -> {
             if (isOpen(user, subject)) {
-                new DebriefStore(user.journal()).put(subject.key(), debrief, app.now());
+                subject.keep(debrief, user.journal(), app.now());
             }
         });
     }

@@ -122,7 +122,8 @@ public record FeedbackView(
                         !it.counts() && (it.grade().isPresent() || it.better().isPresent()))
                 .flatMap(Debrief::reader)
                 .map(
-                        reader -> "This grade doesn't count, because " + reader.words()
+                        reader -> "This " + (isRetry() ? "verdict" : "grade") + " doesn't count, because "
+                                + reader.words()
                                 + " hasn't passed Onsite's check, a few short rounds with known grades. Take its advice with care.")
                 .orElse("");
     }

@@ -35,7 +35,7 @@ public record FriendGrade(AppContext app, UserContext user) {
         user.journal().inTransaction(() -> {
             Optional<Debrief> first = subject.debrief(user.journal()).filter(Debrief::counts);
             if (first.isEmpty()) {
-                store.put(subject.key(), given, app.now());
+                subject.keep(given, user.journal(), app.now());
             } else if (!first.get().text().contains(note)) {
                 store.put(
                         subject.key(),

@@ -42,7 +42,7 @@
       </div>
     </form>
   @else
-    <p>To ask why, disagree or get a drill, go on in the chat that wrote this. Or start a new one with the whole round, your earlier debriefs and your next interview.</p>
+    <p>To ask why, disagree or get a drill, go on in a chat that has read this round. A new one needs the whole round, your earlier debriefs and your next interview.</p>
     <div class="row"><button type="button" data-copy="coach-request"><span class="words">Copy the round and its debrief</span></button></div>
     <pre id="coach-request" hidden>${view.coachRequest()}</pre>
   @endif

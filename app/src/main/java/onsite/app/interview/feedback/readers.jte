@@ -1,7 +1,7 @@
 @param onsite.app.interview.feedback.FeedbackView view
 !{boolean failed = !view.writing().error().isEmpty(); boolean hasModel = view.server().isPresent();}
 <section class="stack readers" id="readers" aria-labelledby="readers-title">
-  <h2 id="readers-title">${view.isRetry() ? "Did it go better?" : view.debrief().isPresent() ? "Get a grade that counts" : "Get your debrief"}</h2>
+  <h2 id="readers-title">${view.isRetry() ? "Did it go better?" : view.debrief().isEmpty() ? "Get your debrief" : view.uncounted().isEmpty() ? "Get more feedback" : "Get a grade that counts"}</h2>
   @if(failed)<p class="notice warn" id="feedback-error" role="alert">${view.writing().error()} Nothing is lost.</p>@endif
   @if(!view.subject().round().hasWork())
     <p>There's nothing here for a model to read. A friend who heard you can still grade it.</p>

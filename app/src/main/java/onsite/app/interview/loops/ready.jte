@@ -17,7 +17,7 @@
         <form method="post" action="/mocks/single"><button class="primary big" name="type" value="${format.id()}">Start the round</button></form>
         <a class="or" href="/mocks">Not now</a>`)
   @if(format.kind().equals(onsite.exercise.ExerciseId.QUESTION))
-    <p id="limits">Onsite can't tell by itself whether an answer is good. For a grade, you need a language model, any chat, or a friend, after the round. Without one, you get strong answers to compare yours with, and you go through your story yourself.</p>
+    <p id="limits">Onsite can't tell by itself whether an answer is good. For a grade, you need a language model, any chat, or a friend, after the round. Without one, you get strong answers to compare yours with.</p>
   @endif
   @if(!format.isAssessment())@template.interview.mock.models(chrome = chrome)@endif
 </div>

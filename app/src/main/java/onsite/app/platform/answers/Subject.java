@@ -1,5 +1,6 @@
 package onsite.app.platform.answers;
 
+import java.time.Instant;
 import java.util.Optional;
 import onsite.app.platform.rounds.DebriefStore;
 import onsite.app.platform.rounds.FeedbackLink;
@@ -39,6 +40,13 @@ public record Subject(String key, String title, String address, Round round, boo
                 .find(key)
                 .filter(stored -> !editable || stored.words().equals(round.digest()))
                 .map(stored -> editable && stored.role() != round.level() ? stored.forAnotherRole() : stored);
+    }
+
+    /// Stores a reader's debrief. Advice on words that can't change stays below it.
+    public void keep(Debrief debrief, Journal journal, Instant at) {
+        Debrief whole =
+                debrief(journal).filter(_ -> !editable).map(debrief::replacing).orElse(debrief);
+        new DebriefStore(journal).put(key, whole, at);
     }
 
     public FeedbackLink view(Journal journal) {

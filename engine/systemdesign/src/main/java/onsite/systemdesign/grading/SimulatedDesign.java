@@ -321,7 +321,7 @@ final class SimulatedDesign {
                         .map(Map.Entry::getValue)
                         .collect(Collectors.joining(" "));
         if (!routes.isEmpty()) {
-            findings.add(DesignFinding.of("Confirmed routes", "", routes, List.of()));
+            findings.add(DesignFinding.of("Routes, as read back to you", "", routes, List.of()));
         }
         String settings = understood.decisions().stream()
                 .filter(each -> !assumptions.notes().contains(each))

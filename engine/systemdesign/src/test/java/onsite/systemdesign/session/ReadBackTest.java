@@ -249,7 +249,7 @@ class ReadBackTest {
                 .isNotEmpty()
                 .allMatch(it -> it.assumed() && it.text().contains("carries on without it"));
         assertThat(fact(flattered, "Confirmed settings").text()).isEqualTo("ClickHouse runs on 2 machines.");
-        assertThat(fact(flattered, "Confirmed routes").text()).contains("ClickHouse");
+        assertThat(fact(flattered, "Routes, as read back to you").text()).contains("ClickHouse");
     }
 
     @Test
