@@ -46,8 +46,7 @@ const showTab = phoneTabs && tabs(phoneTabs, (tab) => {
   session.dataset.shown = tab.id.slice("show-".length);
   showLatest();
 });
-const isExplained = () => Boolean(byId("session-head").dataset.explained);
-showTab?.(isExplained() ? "show-code" : "show-problem");
+showTab?.(byId("session-head").dataset.coding ? "show-code" : "show-problem");
 
 // Notes, and answers that aren't sent yet.
 if (byId("notes")) {
@@ -214,12 +213,6 @@ async function startEditor(problem) {
       showBusy();
       words("");
       trouble(error instanceof TypeError ? "Onsite isn't responding. Is it still running?" : error.message, error instanceof TypeError);
-      // With a friend, code only runs after an approach and a test.
-      if (document.querySelector("#presence:not([hidden])")) {
-        showTab(isExplained() ? "show-result" : "show-talk");
-        byId("tests").open = isExplained() && !document.querySelector("#own-tests tbody");
-      }
-      await look(); // the interviewer may have asked for one
     }
   }
 

@@ -1,6 +1,7 @@
 package onsite.app.interview.room;
 
 import java.util.Optional;
+import onsite.app.interview.conversation.CodingStage;
 import onsite.app.interview.conversation.InterviewConversation;
 import onsite.app.interview.mock.CandidateWork;
 import onsite.app.interview.mock.CodingView;
@@ -50,6 +51,13 @@ public record RoundInProgressView(
                         .map(item -> InterviewConversation.of(mock, round, item)),
                 current.filter(item -> !item.plan().assessed())
                         .map(item -> TalkView.of(new ExerciseTalk(mock, round, item))));
+    }
+
+    /// Whether the round has reached the stage for code.
+    public boolean isCoding() {
+        return round.current()
+                .filter(item -> item.stage() >= CodingStage.CODE.index())
+                .isPresent();
     }
 
     public String address() {

@@ -4,7 +4,7 @@
 !{var timer = view.timer();}
 <%-- An exercise in the shared editor shows its own stages. --%>
 !{boolean hasOutline = view.coding().isPresent() || view.messageBox().isEmpty();}
-<header class="top" id="session-head" data-explained="${view.round().current().flatMap(item -> item.approach()).isPresent() ? "true" : null}">
+<header class="top" id="session-head" data-coding="${view.isCoding() ? "true" : null}">
   <h1 class="brand">${Icons.of("circle-check")}<span>${view.title()}</span></h1>
   @if(hasOutline)
   @template.interview.mock.stages(timer = timer)
