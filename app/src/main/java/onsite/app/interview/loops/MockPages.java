@@ -45,6 +45,11 @@ public record MockPages(MockContext mocks) implements Routes {
     private static final int PROJECT_MINUTES = 20;
     private static final int SHARED_PROJECT_MINUTES = 15;
 
+    /// The page before a single round.
+    ///
+    /// @param exercises that the candidate can choose from; may be empty
+    public record ReadyView(MockHomeView.Choice round, List<ExerciseInfo> exercises) {}
+
     @Override
     public void addTo(RoutesConfig routes) {
         routes.get("/mocks", mocks.withUser(this::list));
@@ -103,7 +108,9 @@ public record MockPages(MockContext mocks) implements Routes {
                         "interview/loops/ready",
                         "Mock round",
                         Section.MOCK,
-                        new MockHomeBuilder(mock).choice(format));
+                        new ReadyView(
+                                new MockHomeBuilder(mock).choice(format),
+                                mock.draws().choices(format)));
     }
 
     /// Starts a round on a question that the candidate brought.
@@ -171,7 +178,10 @@ public record MockPages(MockContext mocks) implements Routes {
             return;
         }
         String type = MockFormFields.text(context, "type");
-        RoundPlan plan = mock.draws().single(mocks.format(type.isEmpty() ? RoundType.BEHAVIORAL.id() : type));
+        RoundFormat format = mocks.format(type.isEmpty() ? RoundType.BEHAVIORAL.id() : type);
+        String choice = FormParams.field(context, "choice");
+        RoundPlan plan =
+                choice.isEmpty() ? mock.draws().single(format) : mock.draws().chosen(format, choice);
         enter(mock, context, mock.sessions().begin(plan));
     }
 

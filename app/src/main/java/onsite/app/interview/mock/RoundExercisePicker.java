@@ -155,6 +155,31 @@ public record RoundExercisePicker(InterviewContent content, UserContext user, Ra
                 .orElseGet(() -> withOneExercise(format));
     }
 
+    /// The exercises that a candidate can choose for a round, by name. A review draws its own programs.
+    public List<ExerciseInfo> choices(RoundFormat format) {
+        Stream<ExerciseInfo> ofKind = user.exercises().all(format.kind());
+        Stream<ExerciseInfo> eligible = switch (format.draw()) {
+            case ExerciseDraw.OfKind draw -> ofKind.filter(draw.eligible());
+            case ExerciseDraw.InKnownLanguage _ -> ofKind;
+            case ExerciseDraw.Chosen _ -> Stream.empty();
+            case ExerciseDraw.ForRoundType _, ExerciseDraw.AsInLoop _ ->
+                askable().filter(each -> each.rounds().contains(format.countsAs()));
+        };
+        return eligible.filter(each -> !format.isAssessment() && !each.id().isPasted())
+                .sorted(Comparator.comparing(ExerciseInfo::name, String.CASE_INSENSITIVE_ORDER))
+                .toList();
+    }
+
+    /// A round on one of the [#choices]. Only a question's name gives it away, so that one is always practice.
+    public RoundPlan chosen(RoundFormat format, String id) {
+        ExerciseInfo exercise = choices(format).stream()
+                .filter(each -> each.id().text().equals(id))
+                .findFirst()
+                .orElseThrow(() -> Refusals.notFound("No such exercise", "This kind of round has no such exercise."));
+        RoundPlan plan = format.plan(exercise);
+        return exercise.id().is(ExerciseId.QUESTION) ? plan.asPicked() : plan;
+    }
+
     /// The round that [#single] imitates; empty if no interview ahead has one.
     public Optional<Round> expected(RoundFormat format) {
         return nextWith(format).flatMap(next -> format.lastOf(next.rounds()));
