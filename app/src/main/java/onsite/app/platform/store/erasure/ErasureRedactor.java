@@ -145,7 +145,7 @@ public final class ErasureRedactor {
         }
     }
 
-    /// The built-in interviewer's probes are general, but its answers may repeat the question.
+    /// Prepared probes are general, but a model's words and the answers may repeat the question.
     private void redactEvent(String round, JsonNode event) {
         JsonNode reply = event.path("reply");
         boolean mayQuote = !reply.path("model").asText().isEmpty()
