@@ -23,7 +23,7 @@ import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 
 /// A server on this machine that notes what it gets, and replies as a test tells it to. It streams a completion if
-/// the request asks for that.
+/// the request asks for that, except for the check.
 public final class ChatServer implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -217,6 +217,7 @@ public final class ChatServer implements AutoCloseable {
                     JSON.readTree(exchange.getRequestBody()));
             Response response = respond(request);
             if (streams
+                    && !CheckAnswers.isCheck(request.text())
                     && response.status() == 200
                     && json(response) instanceof ObjectNode completion
                     && MockStream.applies(request.body(), completion)) {
