@@ -7,6 +7,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
 import onsite.app.ApiClient;
 import onsite.app.PastedReadings;
 import onsite.app.RecordedCandidate.MovedClock;
@@ -15,6 +17,15 @@ import onsite.app.TestContent;
 import onsite.app.TestContext;
 import onsite.app.interview.debrief.PracticeRounds;
 import onsite.app.interview.room.RoundClient;
+import onsite.app.platform.rounds.MockEvent;
+import onsite.app.platform.rounds.MockEventLog;
+import onsite.app.platform.store.PersonId;
+import onsite.app.platform.store.SessionId;
+import onsite.app.platform.store.SubmissionId;
+import onsite.exercise.Language;
+import onsite.exercise.Slug;
+import onsite.exercise.Submission;
+import onsite.exercise.TestScope;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.AfterEach;
@@ -76,6 +87,23 @@ class PastedDebriefTest {
         assertThat(page.select("#facts dt").eachText()).containsExactly("Submissions", "Complexity", "Time", "Hints");
         assertThat(page.select("#result, #facts").text()).doesNotContain("You didn't", "You said", "of 20");
         assertThat(page.select("#by-chat[open] [data-copy=request]")).hasSize(1);
+    }
+
+    @Test
+    void aSubmissionThatWaitsForTheJudgeIsNeverCalledMissing() throws Exception {
+        String address = rounds.post("/interview/two-sum", Map.of());
+        SessionId round =
+                SessionId.of(address.substring(address.lastIndexOf('/') + 1)).orElseThrow();
+        SubmissionId waiting = SubmissionId.next(clock.instant(), new Random(1));
+        var code = Submission.of(new Slug("two-sum"), Language.PYTHON, "pass");
+        server.store().submissions().accept(PersonId.LOCAL, waiting, code, new TestScope.All(), clock.instant());
+        new MockEventLog(server.store().journal())
+                .append(round, new MockEvent.Submitted(0, Optional.of(waiting)), clock.instant());
+
+        Document page = rounds.page(rounds.post(address + "/end", Map.of()));
+
+        assertThat(page.select("#result").text()).startsWith("Your code is with the judge.");
+        assertThat(page.select("main").text()).doesNotContain("didn't submit", "gets no grade");
     }
 
     @Test
