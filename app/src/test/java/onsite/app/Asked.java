@@ -1,5 +1,11 @@
 package onsite.app;
 
+import java.time.Instant;
+import onsite.coach.session.TimedEvent;
+import onsite.exercise.interview.Level;
+import onsite.systemdesign.DesignInterview;
+import onsite.systemdesign.session.DesignEvent;
+import onsite.systemdesign.session.DesignSession;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -63,13 +69,18 @@ record Asked(String exercise, String words, Map<Integer, Question> questions, Se
             return catalog.problem(slug).map(it -> of(line, ClarifyingQuestions.of(it), List.of()));
         }
         return Optional.ofNullable(designs.interviews().get(slug))
-                .map(design -> AskInterviewerCommand.beginning(design))
+                .map(Asked::beginning)
                 .map(now -> of(
                         line,
                         DesignMessageMatcher.questions(now, true),
                         now.interview().facts(now.level()).stream()
                                 .map(HiddenRequirement::id)
                                 .toList()));
+    }
+
+    private static DesignSession beginning(DesignInterview design) {
+        return new DesignSession(
+                design, List.of(new TimedEvent<>(DesignEvent.Begin.plain(Level.SENIOR, "", ""), Instant.EPOCH)));
     }
 
     private static Asked of(String[] line, Map<Integer, Question> questions, List<String> facts) {

@@ -211,7 +211,7 @@ public final class RecordedCandidate {
         judgedIn(session + "/run", code);
         clock.pass(Duration.ofMinutes(3));
         judgedIn(session + "/submit", code);
-        send(session + "/complexity", Map.of("item", at, "time", "n", "space", "1"));
+        send(session + "/approach", Map.of("item", at, "time", "n", "space", "1"));
         send(session + "/stage", Map.of("item", at));
     }
 

@@ -26,6 +26,7 @@ import onsite.app.ApiClient;
 import onsite.app.Server;
 import onsite.app.TestContext;
 import onsite.app.TestModels;
+import onsite.app.interview.room.RoundClient;
 import onsite.app.platform.modelclient.ChatServer;
 import onsite.app.platform.rounds.Transcript;
 import onsite.app.platform.rounds.TranscriptStore;
@@ -98,7 +99,13 @@ class OwnModelTest {
     private static String explained() throws Exception {
         String round = post("/interview/two-sum", Map.of());
         post(round + "/approach", Map.of("item", "0", "text", APPROACH, "time", "n^2", "space", "1"));
+        new RoundClient(api, round).awaitTurn();
         return round;
+    }
+
+    /// Returns the reply; empty if there's none.
+    private static String ask(String round, String text) throws Exception {
+        return new RoundClient(api, round).say(text);
     }
 
     /// @param turn with single quotes
@@ -128,63 +135,13 @@ class OwnModelTest {
     }
 
     @Test
-    void itPicksFactsThatOnsiteAnswersAndSeesTheBriefButNoCode() throws Exception {
-        String round = post("/interview/two-sum", Map.of());
-        decide("{'facts':['1'],'say':''}");
-        assertThat(say(round, "/ask", "any rhyme or reason to how they come")).contains("no particular order");
-        assertThat(chat.requests()).hasSize(1);
-        assertThat(chat.requests().getFirst().text())
-                .contains("return the indices of the two elements", "Is the array sorted?", "What are the constraints?")
-                .contains("no particular order", "which number are you missing")
-                .doesNotContain("class Solution");
-
-        post(round + "/end", Map.of());
-        assertThat(page(round)).contains("no particular order");
-        assertThat(chat.requests()).as("a replay needs no model").hasSize(1);
-    }
-
-    @Test
-    void itsOwnWordsStayTextAndItsHelpIsQuotedAndCounted() throws Exception {
-        String round = post("/interview/two-sum", Map.of());
-        decide("{'say':'Try a <b>map</b>, [see](http://example.com).','help':2}");
-        assertThat(say(round, "/ask", APPROACH))
-                .contains(MARK, "Try a &lt;b&gt;map&lt;/b&gt;, [see](http://example.com).");
-        decide("{'say':'Use a map.'}");
-        assertThat(say(round, "/ask", "Which structure would you pick?"))
-                .contains("tiny didn't follow its instructions.")
-                .doesNotContain("Use a map.", "href=\"http://example.com");
-
-        post(round + "/end", Map.of());
-        assertThat(page(round)).containsSubsequence("Part of the answer, counted as a hint", "Try a &lt;b&gt;map");
-    }
-
-    @Test
     void anAppsTurnReplacesTheModel() throws Exception {
         String round = post("/interview/two-sum", Map.of());
-        post(round + "/ask", Map.of("item", "0", "text", "how huge", "turn", "{\"facts\":[\"1000\"],\"say\":\"\"}"));
+        post(round + "/ask", Map.of("item", "0", "text", "how huge", "turn", "Up to a million."));
 
-        assertThat(page(round)).contains("what you can rely on");
+        assertThat(new RoundClient(api, round).reply()).isEqualTo("Up to a million.");
+        assertThat(page(round)).contains("AI: your assistant");
         assertThat(chat.requests()).isEmpty();
-    }
-
-    @Test
-    void itSeesWhatTheJudgeFoundAndCannotWaveItThrough() throws Exception {
-        String round = explained();
-        post(round + "/test", Map.of("item", "0", "input", "nums = [4, 9, 1], target = 10", "expected", "[1, 2]"));
-        String source = "class Solution:\n    def two_sum(self, nums, target):\n        return [0, 0]\n";
-        var body = new ObjectMapper().createObjectNode().put("item", 0).put("language", "python");
-        var sent = api.post(round + "/submit", body.put("source", source).toString());
-        String id = ApiClient.json(sent).get("id").textValue();
-        try (var events = api.lines("/api/v1/submissions/" + id + "/events").body()) {
-            assertThat(events.toList()).isNotEmpty(); // the last one comes with the verdict
-        }
-
-        decide("{'say':'Looks great.','help':0}");
-        assertThat(say(round, "/ask", "I think that's it."))
-                .contains("Walk me through your code with")
-                .doesNotContain("Looks great.");
-        assertThat(chat.requests().getLast().text())
-                .contains("return [0, 0]", "Wrong Answer on nums", ". The answer differs");
     }
 
     @Test
@@ -247,13 +204,14 @@ class OwnModelTest {
     @Test
     void inABehavioralRoundItAsksItsOwnQuestionsAndSeesOnlyWhatWasSent() throws Exception {
         String round = post("/mocks/single", Map.of("type", "behavioral"));
-        post(round + "/answer", Map.of("item", "0", "aloud", "yes")); // skips the introduction
+        post(round + "/probe", Map.of("item", "0")); // skips the introduction
         post(round + "/notes", Map.of("item", "0", "text", "Not sent yet"));
         assertThat(chat.requests()).isEmpty();
 
         for (String ask : List.of("Which <b>store</b>?", "Why that store?", "How do you know?")) {
-            decide("{'say':'" + ask + "','help':0,'topic':'result'}");
-            say(round, "/answer", "I tested it in one store.");
+            chat.script(ChatServer.saying(ask));
+            post(round + "/answer", Map.of("item", "0", "text", "I tested it in one store."));
+            new RoundClient(api, round).awaitTurn();
         }
 
         assertThat(page(round))
@@ -263,33 +221,18 @@ class OwnModelTest {
         assertThat(chat.requests().getLast().text()).contains("Why that store?").doesNotContain("Not sent yet");
     }
 
-    @Test
-    void aModelThatKeepsFailingIsLeftAlone() throws Exception {
-        decide("Sure!");
-        String round = explained();
-        say(round, "/ask", "Are there duplicates?");
-
-        assertThat(say(round, "/ask", "Is the array sorted?"))
-                .contains("no particular order")
-                .doesNotContain("The interview goes on");
-        assertThat(chat.requests()).hasSize(2);
-    }
-
     @Tag("long")
     @Test
     void theRoundGoesOnWhenTheServerIsSlowOrGone() throws Exception {
         waitAtMost(1);
         chat.hang();
         String round = explained();
-        assertThat(page(round)).contains("Can you do better", "tiny took too long to reply. The interview goes on");
+        assertThat(page(round)).contains("tiny took too long to reply. Until it's back, this is a guided round.");
 
         chat.close();
-        assertThat(say(round, "/ask", "Are there duplicates?"))
-                .contains("Values can repeat")
-                .doesNotContain("The interview goes on");
-        assertThat(say(round, "/ask", "Is the array sorted?"))
-                .contains("no particular order")
-                .doesNotContain("The interview goes on");
+        assertThat(ask(round, "Are there duplicates?")).isEmpty();
+        assertThat(new RoundClient(api, round).select(".model-failure")).hasSize(2);
+        assertThat(new RoundClient(api, round).pick("Is the array sorted?")).contains("no particular order");
     }
 
     @Test
@@ -355,7 +298,7 @@ class OwnModelTest {
         assertThat(ChatServer.checkResult(api))
                 .contains("Not checked yet.", "The check stopped", "raise that to 16,384");
         assertThat(api.form("/language-model/offer", Map.of()).body()).contains("weak has to pass");
-        assertThat(say(explained(), "/ask", "Are there duplicates?")).contains("Values can repeat");
+        assertThat(page(explained())).contains("This is a guided round, because weak hasn't passed the check.");
         assertThat(chat.requests()).isEmpty();
 
         chat.failCheck();
@@ -363,7 +306,7 @@ class OwnModelTest {
         assertThat(api.form("/language-model/offer", Map.of()).body()).contains("weak failed the check");
         assertThat(page("/setup")).contains("not interviewing");
         chat.requests().clear();
-        say(explained(), "/ask", "Are there duplicates?");
+        explained();
         String room = post("/design/url-shortener", Map.of());
         post(
                 room + "/draw",
@@ -386,10 +329,10 @@ class OwnModelTest {
     @Test
     void theDebriefShowsWhatTheRoundUsed() throws Exception {
         chat.behave(_ -> new ChatServer.Response(200, """
-                {"choices": [{"message": {"content": "{\\"say\\": \\"Go on.\\", \\"help\\": 0}"}}],
+                {"choices": [{"message": {"content": "Go on."}}],
                  "usage": {"prompt_tokens": 2400, "completion_tokens": 100, "prompt_tokens_details": {"cached_tokens": 2000}}}"""));
         String round = explained();
-        say(round, "/ask", "Are there duplicates?");
+        ask(round, "Are there duplicates?");
         post(round + "/end", Map.of());
         assertThat(Jsoup.parse(page(round)).select("#usage").text()).contains("2 requests, 5,000 tokens (80% cached)");
     }
@@ -414,11 +357,6 @@ class OwnModelTest {
         assertThat(second)
                 .containsPattern("replica.\",\\s+\"transcribed")
                 .doesNotContainPattern("its code.\",\\s+\"transcribed");
-
-        String round = post("/interview/two-sum", Map.of());
-        post(round + "/ask", Map.of("item", "0", "text", "I'd use a hash mop.", "spoken", "yes"));
-        say(round, "/ask", "One pass is enough.");
-        assertThat(chat.requests().getLast().text()).containsPattern("mop.\",\\s+\"transcribed");
     }
 
     @Test
@@ -450,10 +388,9 @@ class OwnModelTest {
             List<String> replies = new CopyOnWriteArrayList<>();
             chat.behave(relay(client, port, 40, replies));
             String round = explained();
-            assertThat(page(round)).contains("Can you do better").doesNotContain("took too long", "got no reply");
-            assertThat(say(round, "/ask", "Do you like the weather today?"))
-                    .doesNotContain(MARK, "took too long", "got no reply");
+            ask(round, "Do you like the weather today?");
 
+            assertThat(page(round)).contains(MARK).doesNotContain("model-failure");
             assertThat(replies).hasSize(2).noneMatch(String::isBlank);
             assertThat(chat.requests().getLast().text())
                     .contains(APPROACH, "the weather")

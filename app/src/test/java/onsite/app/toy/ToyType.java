@@ -121,7 +121,7 @@ public final class ToyType implements ExerciseType<Toy> {
                 Brief.numbered(List.of("Think of a phone call.", "It has five letters.", "Say hello.")),
                 0,
                 List.of(),
-                Optional.empty(),
+                "",
                 Agenda.CODING);
         return List.of(RoundFormat.builder("manners", names().kind(), RoundType.CODING, RoundLength.fixed(7))
                 .menu(15, "Manners")

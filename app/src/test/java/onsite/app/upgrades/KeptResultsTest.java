@@ -41,7 +41,7 @@ import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
 import onsite.exercise.Submission;
 import onsite.exercise.TestScope;
-import onsite.interviewer.Costs;
+import onsite.interviewer.Intent;
 import org.jdbi.v3.core.Jdbi;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
@@ -166,7 +166,7 @@ class KeptResultsTest {
         if (format.rule() == RoundRule.CODING) {
             add.accept(new MockEvent.Asked(
                     0, "", OptionalInt.of(0), Optional.empty(), Optional.empty(), Optional.empty()));
-            add.accept(new MockEvent.Approach(0, "One pass with a hash map.", new Costs("n", "n"), Optional.empty()));
+            add.accept(MockEvent.Asked.typed(0, "One pass with a hash map.", Intent.REMARK, Optional.empty()));
         }
         clock.pass(Duration.ofMinutes(plan.minutes() / 2));
         if (plan.items().getFirst().exercise().is(ExerciseId.QUESTION)) {

@@ -168,6 +168,7 @@ final class BarriersTest {
             page.waitForURL("**/interview/session/*"); // and for its scripts, which make Enter send
             page.locator("#notes").fill("I work on pricing.");
             page.locator("#notes").press("Enter");
+            visit.button("Go on to the question").click();
             assertThat(page.locator("#opening")).isVisible();
             page.locator("#notes")
                     .fill("Last May, prices went stale. I gave each a <b>version</b>. Refunds fell by half.");
@@ -219,7 +220,7 @@ final class BarriersTest {
             visit.shown("Interviewer");
             page.locator("#own-question").fill("A map.");
             page.locator("#own-question").press("Enter");
-            assertThat(page.locator("#listening")).isVisible();
+            assertThat(page.locator("#talk-log .me[id]")).containsText("A map.");
             assertThat(page.locator("form[data-busy]")).hasCount(0);
             visit.shown("Code");
             assertThat(visit.editor()).isVisible();

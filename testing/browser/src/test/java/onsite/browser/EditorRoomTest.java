@@ -19,8 +19,7 @@ final class EditorRoomTest {
             visit.editor().click();
             page.keyboard().press("Control+End");
             page.keyboard().insertText("\n\n");
-            page.locator("#own-question").fill("I think that's it.");
-            page.keyboard().press("Enter");
+            visit.button("Check my code").click();
             assertThat(page.locator("#talk-log .latest")).containsText("Try the case from the report.");
             visit.seeNoBarrier("the room");
 

@@ -220,7 +220,6 @@ final class ManualPicturesTest {
                 "#own-question",
                 "I'll use two pointers, one to read and one to write. That's O(n) time and O(1) space.");
         say(page, "#own-question", "The array is sorted, so duplicates are next to each other.");
-        visit.button("That's right").click();
         String solution = Onsite.submission("remove-duplicates-sorted", "accepted", "solution.py");
         visit.write("Python", solution.replace("write == 0 or num != nums[write - 1]", "num != nums[write - 1]"));
         page.locator("#submit").click();

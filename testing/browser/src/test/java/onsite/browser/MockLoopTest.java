@@ -63,9 +63,7 @@ final class MockLoopTest {
             assertThat(page.locator(".road li[aria-current=step]")).containsText("Think");
 
             prepare(page);
-            assertThat(page.locator("#heard")).containsText("Time: O(n)");
-            visit.button("That's right").click();
-            assertThat(page.locator("#heard [data-proposed]")).hasCount(0);
+            visit.button("Next stage").click();
             assertThat(page.locator(".road li[aria-current=step]")).containsText("code");
             visit.write("Java", Onsite.submission("remove-duplicates-sorted", "accepted", "java"));
             assertThat(page.locator("#saved")).hasText("Saved");
@@ -76,7 +74,7 @@ final class MockLoopTest {
             page.locator("#submit").click();
             assertThat(page.locator("#runs > details > ul > li")).hasCount(2);
             seeAccepted(page.locator("#runs"));
-            assertThat(page.locator("#talk-log .latest")).containsText("One more question");
+            assertThat(page.locator("#talk-log .latest")).containsText("That passes all the tests.");
 
             visit.button("Pause").click();
             assertThat(page.locator("#session")).containsText("Paused");

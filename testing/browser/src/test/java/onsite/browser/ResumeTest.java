@@ -34,7 +34,8 @@ final class ResumeTest {
 
             page.locator("#notes").fill("I profiled the checkout, and replaced forty queries with one.");
             page.locator("#send-answer").click();
-            assertThat(page.locator("#talk-log .latest")).containsText("?");
+            visit.button("Ask me a follow-up").click();
+            assertThat(page.locator("#talk-log .me + .latest")).containsText("?");
             visit.endRound();
             assertThat(page.locator("main")).containsText("Résumé: " + LINE);
         }

@@ -19,7 +19,6 @@ final class RetryTest {
             Page page = visit.open("/interview/" + PROBLEM).page();
             visit.button("Start the round").click();
             say(page, "#own-question", "I'll delete each duplicate as I go. That's O(n) time and O(1) space.");
-            visit.button("That's right").click();
             visit.write("Python", Onsite.submission(PROBLEM, "wrong_answer", "removes_while_walking.py"));
             page.locator("#submit").click();
             assertThat(page.locator("#runs .verdict").first()).containsText("Wrong Answer");
@@ -76,6 +75,8 @@ final class RetryTest {
             page.locator("button[value=behavioral]").click();
             visit.button("Start the round").click();
             say(page, "#notes", "I work on pricing.");
+            visit.button("Go on to the question").click();
+            assertThat(page.locator("#opening")).isVisible();
             say(page, "#notes", "Last May, our prices went stale. We rewrote the importer. We tested it for a week.");
             visit.endRound().pasteDebrief("Grade: no\n\nWhich part was yours?");
             String debrief = page.url();

@@ -27,6 +27,7 @@ final class ScriptedModel implements AutoCloseable {
     /// In each request for a debrief or to the coach, and in none to the interviewer.
     static final String ABOUT_A_ROUND = "## The bar";
 
+    private static final String SILENCE = "(silent)";
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Pattern END = Pattern.compile("`(End: \\w+)`\\s*\\z");
 
@@ -94,8 +95,13 @@ final class ScriptedModel implements AutoCloseable {
                 return reply;
             }
         }
-        String text = request.contains("### Short round") ? check(request) : "{}";
+        String text = request.contains("### Short round") ? check(request) : unscripted(request);
         return new Reply("", text, CompletableFuture.completedFuture(""), CompletableFuture.completedFuture(request));
+    }
+
+    /// An interviewer keeps quiet.
+    private static String unscripted(String request) {
+        return request.contains(SILENCE) ? SILENCE : "{}";
     }
 
     private void handle(HttpExchange exchange) throws IOException {

@@ -144,12 +144,13 @@ final class SpeakingTest {
             assertThat(mine).containsText("duplicates");
             assertThat(mine).not().containsText("bananas");
             assertThat(visit.editor()).isFocused();
-            page.waitForFunction("() => heard.length > 0");
 
             visit.button("Correct that").click();
             page.getByLabel("What you said").fill("Can the values be negative?");
             visit.button("Replace").click();
             assertThat(mine).containsText("negative");
+            visit.button("Ask me a question").click();
+            page.waitForFunction("() => heard.length > 0");
 
             say(page, "I would use dynamic programming for this problem.");
             speakFor(page, 1);

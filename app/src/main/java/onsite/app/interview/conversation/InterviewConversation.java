@@ -86,14 +86,14 @@ public record InterviewConversation(RoundExerciseState item, List<ConversationLi
         return ConversationLine.transcript(lines);
     }
 
-    /// Whether the interviewer of a question round has no more questions.
+    /// Whether the interviewer has said that it has no more questions.
     public boolean isExhausted() {
-        return transcript().pending().move() == Move.CLOSE;
+        return transcript().has(Move.CLOSE);
     }
 
     /// Whether the interviewer has asked the candidate about themselves, and not yet its first question.
     public boolean isIntroducing() {
-        return transcript().pending().topic() instanceof Topic.Introduction;
+        return transcript().has(new Topic.Introduction());
     }
 
     /// False during the introduction and the candidate's own questions.

@@ -105,7 +105,8 @@ final class RemoteInterview {
         RoundBriefing now = running(round);
         String result = server.post(path(round) + "/tools", Map.of("name", name, "input", input))
                 .body();
-        if (briefing(round).item() != now.item()) {
+        RoundBriefing after = briefing(round);
+        if (after.item() != now.item() || after.introducing() != now.introducing()) {
             movedOn.add(round);
         }
         return result + "\n\n" + news(round);
@@ -127,6 +128,8 @@ final class RemoteInterview {
                     fields);
         } else if (now.kind() == Kind.DESIGN) {
             post(now, "/end", Map.of());
+        } else if (now.introducing()) {
+            post(now, "/probe", Map.of());
         } else if (now.item() + 1 < now.items()) {
             server.post(now.forms() + "/item", Map.of("item", String.valueOf(now.item() + 1)));
         } else if (now.kind() == Kind.SCRIPTED) {

@@ -115,7 +115,8 @@ record RoundBriefer(MockContext mocks, DesignRooms designs, UserContext user, Ro
                 draft(),
                 nextRound(),
                 InterviewSnapshot.stage(mocks, user, round),
-                kind == Kind.SCRIPTED && InterviewSnapshot.hasUnscoredWork(mocks, user, round));
+                kind == Kind.SCRIPTED && InterviewSnapshot.hasUnscoredWork(mocks, user, round),
+                kind == Kind.QUESTION && InterviewSnapshot.isIntroducing(mocks, user, round));
     }
 
     private String entrance() {

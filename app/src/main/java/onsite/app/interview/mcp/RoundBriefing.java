@@ -15,6 +15,7 @@ import onsite.exercise.KebabCaseEnum;
 /// @param nextRound the path that starts the next round of its loop; empty if there is none
 /// @param stage of the current exercise, such as its level
 /// @param unscored whether the candidate has work in the browser that they haven't submitted or finished
+/// @param introducing whether the candidate is introducing themselves, and hasn't heard the question
 record RoundBriefing(
         Kind kind,
         int item,
@@ -27,7 +28,8 @@ record RoundBriefing(
         Optional<Code> draft,
         String nextRound,
         int stage,
-        boolean unscored) {
+        boolean unscored,
+        boolean introducing) {
     static final String CANDIDATE = "Candidate: ";
 
     enum Kind implements KebabCaseEnum {

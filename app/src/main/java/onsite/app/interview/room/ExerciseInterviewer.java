@@ -31,26 +31,38 @@ import onsite.interviewer.WorkCheck;
 import onsite.localmodels.questions.StatementSentenceAnswers;
 
 /// Describes one exercise of a round to a language model, gives it its tools, and stores what it says. The model never
-/// gets reference code, or a later stage.
-///
-/// @param start the conversation when the turn was asked for. Every method reads it anew
-record ExerciseInterviewer(ExerciseTalk start) implements InterviewerTurns.Conversation {
+/// gets reference code, or a later stage. Use it on one thread.
+final class ExerciseInterviewer implements InterviewerTurns.Conversation {
 
     /// After this long without a word or an edit, the interviewer may speak up.
     static final Duration QUIET_MAX = Duration.ofMinutes(4);
 
+    private final ExerciseTalk start;
+
+    /// What the model got at the beginning of its turn.
+    private Optional<ExerciseTalk.Input> seen = Optional.empty();
+
+    private boolean hasMovedOn;
+
+    /// @param start the conversation when the turn was asked for. Every method reads it anew
+    ExerciseInterviewer(ExerciseTalk start) {
+        this.start = start;
+    }
+
     /// Empty unless the exercise has a script, or is a question.
     @Override
     public Optional<Interviewer> interviewer() {
-        return start.reloaded()
-                .flatMap(now -> briefing(now)
-                        .map(briefing -> new Interviewer(
-                                briefing,
-                                new ExerciseTimeline(now.mock(), now.round(), now.item()).conversation(),
-                                now.left(),
-                                now.brief().isPresent() ? now.work().text() : "",
-                                status(now),
-                                tools(now))));
+        Optional<ExerciseTalk> current = start.reloaded();
+        seen = current.map(ExerciseTalk::input);
+        hasMovedOn = false;
+        return current.flatMap(now -> briefing(now)
+                .map(briefing -> new Interviewer(
+                        briefing,
+                        new ExerciseTimeline(now.mock(), now.round(), now.item()).conversation(),
+                        now.left(),
+                        now.brief().isPresent() ? now.work().text() : "",
+                        status(now),
+                        tools(now))));
     }
 
     @Override
@@ -60,7 +72,21 @@ record ExerciseInterviewer(ExerciseTalk start) implements InterviewerTurns.Conve
 
     @Override
     public void say(String words, String model) {
-        start.reloaded().ifPresent(now -> now.sayAs(model, words));
+        Optional<ExerciseTalk> current = start.reloaded();
+        if (current.isPresent()) {
+            current.get().sayAs(model, words);
+            catchUp();
+        } else if (hasMovedOn) {
+            // Otherwise, a candidate who came back would be sent on again.
+            start.sayAs(model, words);
+        }
+    }
+
+    /// Speech and verdicts wait for the next turn. Once a reply is stored after them, nothing else would start that.
+    private void catchUp() {
+        start.reloaded()
+                .filter(now -> !seen.equals(Optional.of(now.input())))
+                .ifPresent(now -> now.seat().takeTurn(this));
     }
 
     @Override
@@ -198,7 +224,7 @@ record ExerciseInterviewer(ExerciseTalk start) implements InterviewerTurns.Conve
                 "next_question",
                 "Leaves this question, and presents the round's next one. If there's none, it tells them that they"
                         + " can end the round.",
-                ExerciseInterviewer::moveOn));
+                this::moveOn));
         return tools;
     }
 
@@ -226,13 +252,14 @@ record ExerciseInterviewer(ExerciseTalk start) implements InterviewerTurns.Conve
     }
 
     /// Leaving would cost the candidate work that they haven't handed in, so that's their decision.
-    private static String moveOn(ExerciseTalk now) {
+    private String moveOn(ExerciseTalk now) {
         if (now.mock().ownPage(now.item()).isPresent()
                 || (now.canCheck() && now.work().isUnsubmitted())) {
             return "Not yet: their latest work only counts if they hand it in. Ask them to. They can also go on"
                     + " without that, by themselves.";
         }
         now.moveOn();
+        hasMovedOn = !isOpen();
         return "Onsite has said that for you. Add nothing.";
     }
 

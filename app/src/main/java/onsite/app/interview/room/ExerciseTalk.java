@@ -29,6 +29,9 @@ import onsite.interviewer.WorkCheck;
 record ExerciseTalk(MockUserContext mock, RoundState round, RoundExerciseState item) {
     private static final Duration JUDGE_PATIENCE = Duration.ofSeconds(30);
 
+    /// @param messages their sequence numbers
+    record Input(List<Integer> messages, int verdicts) {}
+
     static ExerciseTalk of(RoundExerciseRequest request) {
         return new ExerciseTalk(request.mock(), request.round(), request.item());
     }
@@ -47,6 +50,15 @@ record ExerciseTalk(MockUserContext mock, RoundState round, RoundExerciseState i
         return reloaded()
                 .filter(now -> now.item.said().size() == item.said().size())
                 .isEmpty();
+    }
+
+    /// Identifies the candidate's messages and verdicts so far.
+    Input input() {
+        List<Integer> messages = item.asked().stream()
+                .filter(message -> !message.text().isEmpty())
+                .map(RoundExerciseState.Asked::seq)
+                .toList();
+        return new Input(messages, work().judged().size());
     }
 
     InterviewerSeat seat() {
@@ -174,7 +186,7 @@ record ExerciseTalk(MockUserContext mock, RoundState round, RoundExerciseState i
             say(Reply.of(Move.OPEN, ""));
         } else if (round.hasAnother(item)) {
             mock.sessions().add(round, new MockEvent.Moved(item.index() + 1));
-        } else if (!conversation().transcript().has(Move.CLOSE)) {
+        } else if (!conversation().isExhausted()) {
             say(Narrator.closing(false));
         }
     }

@@ -48,6 +48,14 @@ public record InterviewSnapshot(
                         mock.entrance(round)));
     }
 
+    /// Whether the candidate is introducing themselves, and hasn't heard the question.
+    public static boolean isIntroducing(MockContext mocks, UserContext user, RoundState round) {
+        return round.current()
+                .filter(item ->
+                        InterviewConversation.of(mocks.user(user), round, item).isIntroducing())
+                .isPresent();
+    }
+
     /// The current exercise's stage, such as its level; 1-based.
     public static int stage(MockContext mocks, UserContext user, RoundState round) {
         return round.current()

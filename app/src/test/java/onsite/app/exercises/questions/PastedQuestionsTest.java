@@ -17,6 +17,7 @@ import onsite.app.Server;
 import onsite.app.TestContent;
 import onsite.app.TestContext;
 import onsite.app.interview.feedback.ScriptedReader;
+import onsite.app.interview.room.RoundClient;
 import onsite.app.platform.answers.QuestionFinder;
 import onsite.app.platform.modelclient.ChatServer;
 import onsite.app.platform.pasted.PastedQuestion;
@@ -86,10 +87,12 @@ class PastedQuestionsTest {
         api.form(form.attr("action"), fields);
     }
 
-    /// Returns the interviewer's reply.
-    private String say(String round, String text) throws Exception {
-        send(round + "/answer", Map.of("item", "0", "text", text));
-        return page(round).select("#talk-log .latest .prose").text();
+    private void say(String round, String text) throws Exception {
+        new RoundClient(api, round).answer(text);
+    }
+
+    private String followUp(String round) throws Exception {
+        return new RoundClient(api, round).press("probe");
     }
 
     private void run(Path data, String... words) {
@@ -225,8 +228,8 @@ class PastedQuestionsTest {
                 project.attr("action"),
                 Map.of("question", project.expectFirst("button").val()));
         assertThat(page(deepDive).select("#talk-log").text()).contains("a large migration");
-        assertThat(say(deepDive, "I moved our billing data to PostgreSQL last year."))
-                .endsWith("?");
+        say(deepDive, "I moved our billing data to PostgreSQL last year.");
+        assertThat(followUp(deepDive)).endsWith("?");
         finish(deepDive);
         assertThat(page(deepDive).text()).contains("You picked this question yourself.");
 
@@ -258,9 +261,8 @@ class PastedQuestionsTest {
         String round = begin(question);
         skipIntroduction(round);
 
-        assertThat(say(round, "What do you mean?")).contains("It doesn't have to be a story.");
-        assertThat(say(round, "I take on too many reviews, so my own work slips. I now cap them at two a day."))
-                .isEqualTo("What in your own experience led you to that?");
+        say(round, "I take on too many reviews, so my own work slips. I now cap them at two a day.");
+        assertThat(followUp(round)).isEqualTo("What in your own experience led you to that?");
         finish(round);
         String subject = round.replace("/interview/session/", "round/");
         var readings = new PastedReadings(api);

@@ -20,6 +20,7 @@ import onsite.app.Server;
 import onsite.app.TestContent;
 import onsite.app.TestContext;
 import onsite.app.interview.feedback.ScriptedReader;
+import onsite.app.interview.room.RoundClient;
 import onsite.app.platform.modelclient.ChatServer;
 import onsite.app.platform.text.RecordJson;
 import org.jsoup.Jsoup;
@@ -117,6 +118,7 @@ class ResumePagesTest {
 
     private void say(String round, int item, String text) throws Exception {
         page(post(round + "/answer", Map.of("item", String.valueOf(item), "text", text)));
+        new RoundClient(api, round).awaitTurn();
     }
 
     /// Searches a new export, and the bytes of the database's files. A failure shows only the text around a match.
@@ -197,11 +199,10 @@ class ResumePagesTest {
     private String playRound(Document lines) throws Exception {
         String round = begin(lines);
         page(round);
+        chat.script(ChatServer.saying("Your résumé says, " + QUOKKA), ChatServer.saying("Why was Quokka so slow?"));
         say(round, 0, "Could you repeat the question?");
-        reply(Map.of("say", "Why was Quokka so slow?", "help", 0, "topic", "mechanism"));
         say(round, 0, ANSWER);
         assertThat(page(round).text()).contains("Why was Quokka so slow?");
-        chat.behave(_ -> ChatServer.saying("{}"));
         say(round, 0, "Each item of the cart had its own query.");
         page(post(round + "/item", Map.of("item", "1")));
         say(round, 1, "We wrote to both databases for a month, and compared every row at night.");

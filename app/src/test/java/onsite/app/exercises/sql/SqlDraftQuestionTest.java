@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// What the built-in interviewer asks about a wrong schema, transaction or index that the candidate calls done.
+/// What the interviewer asks about a wrong schema, transaction or index once the judge has checked it.
 @Tag("slow")
 @Timeout(600)
 class SqlDraftQuestionTest {
@@ -66,7 +66,7 @@ class SqlDraftQuestionTest {
     void theQuestionIsAboutWhatFails(String slug, String draft, String question, String evidence) throws Exception {
         String source = Files.readString(TestContent.ALL.resolve("sql/" + slug + "/submissions/" + draft + ".sql"));
 
-        assertThat(replyToDone(slug, source)).contains(question, evidence).doesNotContain("-- refused");
+        assertThat(replyToCheck(slug, source)).contains(question, evidence).doesNotContain("-- refused");
     }
 
     @Test
@@ -76,20 +76,17 @@ class SqlDraftQuestionTest {
         String right = Files.readString(TestContent.ALL.resolve("sql/" + slug + "/submissions/accepted/Solution.sql"));
         String needless = "CREATE INDEX ON payments (id, status);\nCREATE INDEX ON payments (id, created_at);\n";
 
-        assertThat(replyToDone(slug, needless + right)).contains("What do your indexes cost on each write?");
+        assertThat(replyToCheck(slug, needless + right)).contains("What do your indexes cost on each write?");
     }
 
-    private static String replyToDone(String slug, String source) throws Exception {
+    private static String replyToCheck(String slug, String source) throws Exception {
         SessionId id = SessionId.next(new SecureRandom());
         RoundPlan plan = RoundPlan.single(RoundType.DOMAIN, new ExerciseId("sql", new Slug(slug)), 60);
         new MockEventLog(server.store().journal()).append(id, plan, Instant.now());
         api.put("/api/v1/drafts/sql:" + slug + "/sql?round=" + id, JSON.writeValueAsString(Map.of("source", source)));
 
         String round = "/interview/session/" + id;
-        api.form(round + "/ask", Map.of("item", "0", "text", "I'm done."));
-        while (briefing(id).path("reading").asBoolean()) {
-            api.form(round + "/observe", Map.of()); // waits for the judge
-        }
+        api.form(round + "/check", Map.of("item", "0"));
         JsonNode lines = briefing(id).path("lines");
         return lines.path(lines.size() - 1).asText();
     }

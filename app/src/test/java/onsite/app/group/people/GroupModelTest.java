@@ -10,13 +10,15 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.Statement;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
-import java.util.stream.IntStream;
+import java.util.concurrent.Future;
 import onsite.app.ApiClient;
 import onsite.app.TestGroup;
+import onsite.app.interview.room.RoundClient;
 import onsite.app.platform.modelclient.ChatServer;
 import onsite.app.platform.modelclient.LanguageModelSettings;
 import onsite.app.platform.modelclient.LanguageModels;
@@ -52,7 +54,7 @@ class GroupModelTest {
         admin = group.signedIn("Grace", Role.ADMINISTRATOR);
         ada = group.signedIn("Ada");
         chat.passGroupCheck(admin);
-        chat.behave(_ -> ChatServer.saying("{\"say\": \"Tell me more.\", \"help\": 0}"));
+        chat.behave(_ -> ChatServer.saying("Tell me more."));
     }
 
     @AfterEach
@@ -85,7 +87,7 @@ class GroupModelTest {
 
     private static String ask(ApiClient member) throws Exception {
         String round = begin(member);
-        member.form(round + "/ask", Map.of("item", "0", "text", QUESTION));
+        new RoundClient(member, round).say(QUESTION);
         return Jsoup.parse(member.get(round).body()).text();
     }
 
@@ -121,17 +123,25 @@ class GroupModelTest {
                 home.resolve("group/language-model.properties"),
                 Files.createDirectories(otherHome.resolve("group")).resolve("language-model.properties"));
 
-        String round = begin(ada);
+        List<String> rounds = new ArrayList<>();
         try (TestGroup second = group.secondServer(otherHome);
                 var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             List<ApiClient> clients = List.of(ada, second.signedIn("Ada"));
-            Map<String, String> question = Map.of("item", "0", "text", QUESTION);
-            threads.invokeAll(IntStream.range(0, 10)
-                    .<Callable<Object>>mapToObj(i -> () -> clients.get(i % 2).form(round + "/ask", question))
-                    .toList());
+            // A conversation has one turn at a time, so each message has a round of its own.
+            List<Callable<String>> messages = new ArrayList<>();
+            for (int i = 0; i < 10; i++) {
+                var client = new RoundClient(clients.get(i % 2), begin(ada));
+                rounds.add(client.address());
+                messages.add(() -> client.say(QUESTION));
+            }
+            for (Future<String> reply : threads.invokeAll(messages)) {
+                reply.get();
+            }
         }
         assertThat(chat.requests()).hasSize(3);
-        ada.form(round + "/end", Map.of());
+        for (String round : rounds) {
+            ada.form(round + "/end", Map.of());
+        }
         assertThat(ada.form("/tutor/two-sum", Map.of("text", QUESTION)).body()).contains("3 requests");
         assertThat(ask(ada)).contains("used today's 3 requests");
 

@@ -19,6 +19,7 @@ import onsite.app.RoundSample;
 import onsite.app.Server;
 import onsite.app.TestContent;
 import onsite.app.TestContext;
+import onsite.app.interview.room.RoundClient;
 import onsite.app.platform.context.Feature;
 import onsite.app.platform.modelclient.ChatServer;
 import onsite.app.platform.registry.ExerciseRegistry;
@@ -38,7 +39,6 @@ import onsite.exercise.Slug;
 import onsite.exercise.interview.RoundType;
 import onsite.interviewer.Agenda;
 import onsite.interviewer.Brief;
-import onsite.rubrics.AnswerType;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.jsoup.nodes.Element;
@@ -59,7 +59,6 @@ class InterviewContractTest {
     private static final RoundFormats FORMATS = Feature.formats(FeatureRegistry.ALL);
     private static final String CHEAP = "squash";
     private static final String PLAN = "My plan is to go through the data once, and keep what I need in one place.";
-    private static final String DONE = "I think that's it.";
 
     @TempDir
     private static Path home;
@@ -166,9 +165,10 @@ class InterviewContractTest {
                             .orElseThrow())
                     .contains("microphone=(self)");
             askAndTakeAHint();
-            say(PLAN);
+            assertThat(press("probe")).contains(brief(1).orElseThrow().agenda().askApproach());
+            assertThat(say(PLAN)).isEmpty();
             if (room.isEmpty()) {
-                claimThatAWrongDraftIsDone();
+                checkAWrongDraft();
             }
             talkToAModel();
             if (room.isEmpty()) {
@@ -206,19 +206,21 @@ class InterviewContractTest {
         }
 
         private String say(String words) throws Exception {
-            post(round + "/ask", Map.of("item", "0", "text", words));
-            while (conversation().hasAttr("data-reading")) {
-                api.form(round + "/observe", Map.of()); // waits for the judge
-            }
+            return new RoundClient(api, round).say(words);
+        }
+
+        private String press(String action) throws Exception {
+            post(round + "/" + action, Map.of("item", "0"));
             return latest();
         }
 
         private void askAndTakeAHint() throws Exception {
             Brief brief = brief(1).orElseThrow();
-            var fact = brief.facts().firstEntry();
-            assertThat(say(fact.getValue().question())).contains(plain(brief.answers(List.of(fact.getKey()))));
+            int fact = brief.facts().firstKey();
+            post(round + "/ask", Map.of("item", "0", "question", String.valueOf(fact)));
+            assertThat(latest()).contains(plain(brief.answers(List.of(fact))));
             if (!brief.hints().isEmpty()) {
-                assertThat(say("Can I have a hint?"))
+                assertThat(press("hint"))
                         .contains(plain(brief.hints().firstEntry().getValue()));
             }
         }
@@ -238,20 +240,20 @@ class InterviewContractTest {
                     Map.of("item", 0, "language", sample.language().id(), "source", source));
         }
 
-        private void claimThatAWrongDraftIsDone() throws Exception {
+        private void checkAWrongDraft() throws Exception {
             String drafts = "/api/v1/drafts/%s/%s?round=%s"
                     .formatted(stageId(1), sample.language().id(), id);
             assertThat(api.put(isProblem ? round + "/code" : drafts, inRound(sample.wrong()))
                             .statusCode())
                     .isEqualTo(204);
-            assertThat(say(DONE)).contains(sample.challenge());
+            assertThat(press("check")).contains(sample.challenge());
             assertThat(page(round)).contains("It only counts if you submit it.");
         }
 
         private void talkToAModel() throws Exception {
             try (var chat = new ChatServer()) {
                 chat.connect(api, "");
-                chat.behave(_ -> ChatServer.saying("{\"say\":\"Try <b>this</b> [case](/setup).\",\"help\":1}"));
+                chat.behave(_ -> ChatServer.saying("Try <b>this</b> [case](/setup)."));
                 assertThat(say("Am I on the right track?")).contains("[case](/setup)");
                 assertThat(page(round)).contains("Try &lt;b&gt;this&lt;/b&gt; [case](/setup).");
                 String request = chat.requests().getLast().text();
@@ -311,23 +313,14 @@ class InterviewContractTest {
             assertThat(latest()).contains("That passes all the tests.");
             assertThat(conversation().select("[id^=hint-]")).isNotEmpty();
             Agenda agenda = brief(1).orElseThrow().agenda();
-            for (String criterion : agenda.after()) {
-                assertThat(latest())
-                        .contains(agenda.answerType()
-                                .rubric()
-                                .criterion(criterion)
-                                .orElseThrow()
-                                .probe());
+            for (String probe : agenda.probes()) {
+                assertThat(press("probe")).contains(probe);
                 say("The data is read in two places, so I keep a single copy of it.");
             }
         }
 
         private void workInTheSession() throws Exception {
-            String probe = AnswerType.VERIFICATION
-                    .rubric()
-                    .criterion("finding")
-                    .orElseThrow()
-                    .probe();
+            String probe = brief(1).orElseThrow().agenda().probes().getFirst();
             if (format.countsAs() == RoundType.ASSISTED) {
                 post(room + "/next", Map.of("stage", "1"));
                 assertThat(latest()).contains("stage 2");
@@ -341,13 +334,14 @@ class InterviewContractTest {
                                 version,
                                 "code",
                                 sample.right().getFirst()));
-                assertThat(say(DONE)).contains(probe);
+                press("probe"); // a new stage begins with the approach
+                assertThat(press("probe")).contains(probe);
                 for (String move : List.of("/stop", "/answer", "/replay")) {
                     post(room + move, Map.of());
                 }
                 assertThat(Jsoup.parse(page(room)).select("#facts").text()).containsPattern("Hints \\d");
             } else {
-                assertThat(say(DONE)).contains(probe);
+                assertThat(press("probe")).contains(probe);
                 for (int number = 0; number < ReviewRound.SIZE; number++) {
                     post(room + "/answer", Map.of("number", String.valueOf(number), "claim", "merge"));
                     post(room + "/next", Map.of("number", String.valueOf(number)));

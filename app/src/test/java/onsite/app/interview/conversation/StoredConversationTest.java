@@ -163,9 +163,10 @@ class StoredConversationTest {
         post(round + "/answer", Map.of("item", "0", "text", "I build payment cisterns."));
         page(round);
         post(round + "/answer", Map.of("item", "0", "text", "I build payment systems.", "correct", "1"));
+        post(round + "/probe", Map.of("item", "0"));
 
         assertThat(page(round).select("#talk-log > div").eachAttr("id"))
-                .containsExactly("introduction", "said-3", "reply-3", "opening");
+                .containsExactly("introduction", "said-3", "opening");
         assertThat(state().items().getFirst().answers()).isEmpty();
     }
 
@@ -181,6 +182,7 @@ class StoredConversationTest {
                 .convert(migrations);
 
         say("Can I have a hint?");
+        post(round + "/hint", Map.of("item", "0"));
 
         Document page = page(round);
 

@@ -102,10 +102,9 @@ class EarnedPraiseTest {
             return round;
         }
 
-        /// Ignores the interviewer's first probe.
         static Round told(String question, String story, int minutes) throws Exception {
             Round round = begin(RoundType.BEHAVIORAL, "question:" + question);
-            post(round.address() + "/answer", Map.of("item", "0", "aloud", "yes")); // skips the introduction
+            post(round.address() + "/probe", Map.of("item", "0")); // skips the introduction
             post(round.address() + "/answer", Map.of("item", "0", "text", story));
             CLOCK.pass(Duration.ofMinutes(minutes));
             round.end();
@@ -155,7 +154,7 @@ class EarnedPraiseTest {
                         TestContent.all().interview().questions().questions().get(new Slug("beyond-the-job")))
                 .touches()
                 .getFirst();
-        post(round.address() + "/answer", Map.of("item", "0", "aloud", "yes")); // skips the introduction
+        post(round.address() + "/probe", Map.of("item", "0")); // skips the introduction
         post(round.address() + "/answer", Map.of("item", "0", "text", STORY));
 
         assertThat(page(round.address())).doesNotContain(strong);
@@ -180,7 +179,6 @@ class EarnedPraiseTest {
         for (int take = 0; take < 4; take++) {
             Round round = Round.begin(RoundType.CODING, "problem:subarray-sum");
             post(round.address() + "/ask", Map.of("item", "0", "text", "a map I guess, the usual thing for this one"));
-            post(round.address() + "/confirm", Map.of("item", "0"));
             post(round.address() + "/test", Map.of("item", "0", "input", "[3, 4, 3]\n7", "expected", "2"));
             CLOCK.pass(Duration.ofMinutes(15));
             String code =
@@ -221,7 +219,7 @@ class EarnedPraiseTest {
     void aSecondRoundAtTheSameTimeVoidsAPass() throws Exception {
         Round round = Round.begin(RoundType.BEHAVIORAL, "question:made-it-simpler");
         Round.told("made-it-simpler", TRIVIAL, 1);
-        post(round.address() + "/answer", Map.of("item", "0", "aloud", "yes")); // skips the introduction
+        post(round.address() + "/probe", Map.of("item", "0")); // skips the introduction
         post(round.address() + "/answer", Map.of("item", "0", "text", STORY));
         round.end();
 

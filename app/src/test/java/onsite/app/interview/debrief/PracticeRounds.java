@@ -71,14 +71,16 @@ public record PracticeRounds(ApiClient api, MovedClock clock) {
                 "approach", Map.of("text", "I slide a window, and jump past each repeat.", "time", "n", "space", "n"));
         clock.pass(Duration.ofMinutes(6));
         round.type(WINDOW_BUG);
-        assertThat(round.say("I'm done.")).contains("Walk me through your code");
+        round.say("I'm done.");
+        assertThat(round.press("check")).contains("Walk me through your code");
         clock.pass(Duration.ofMinutes(2));
         round.post("test", Map.of("input", "s = \"abba\"", "expected", "2"));
         round.type(WINDOW);
         round.send("run", WINDOW);
         round.send("submit", WINDOW);
-        assertThat(round.reply()).contains("One more question");
-        round.say("I would keep the same dictionary, keyed by code point.");
+        assertThat(round.press("probe")).contains("complexity");
+        round.say("It's one pass, with one entry for each character.");
+        round.press("probe");
         round.say("I don't know.");
         round.debrief();
         return round;
@@ -89,8 +91,9 @@ public record PracticeRounds(ApiClient api, MovedClock clock) {
         RoundClient round;
         do {
             round = new RoundClient(api, post("/mocks/single", Map.of("type", "behavioral")));
-            round.post("answer", Map.of("aloud", "yes")); // skips the introduction
+            round.press("probe"); // skips the introduction
             round.post("answer", Map.of("text", story, "notes", "yes"));
+            round.press("probe");
             round.post("answer", Map.of("text", "Customers would have paid too much.", "notes", "yes"));
             post(round.address() + "/end", Map.of());
         } while (!round.select("#conversation").text().contains("Tell me about")); // a few questions ask for an opinion

@@ -78,7 +78,8 @@ class RetryTest {
                 .isBetween(360, 480);
 
         again.type(PracticeRounds.WINDOW);
-        assertThat(again.say("I traced abba and fixed it. I'm done.")).contains("I don't see a bug.");
+        again.say("I traced abba and fixed it. I'm done.");
+        assertThat(again.press("check")).contains("That passes my tests.");
         again.send("submit", PracticeRounds.WINDOW);
         rounds.post(again.address() + "/end", Map.of());
 

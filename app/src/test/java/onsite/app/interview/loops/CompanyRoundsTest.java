@@ -22,7 +22,6 @@ import onsite.app.RecordedVersion;
 import onsite.app.Server;
 import onsite.app.TestContent;
 import onsite.app.TestContext;
-import onsite.app.platform.rounds.MockEvent;
 import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.RoundPlan;
 import onsite.app.platform.rounds.RoundState;
@@ -33,7 +32,6 @@ import onsite.exercise.Problem;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.Company;
 import onsite.exercise.interview.RoundType;
-import onsite.interviewer.Costs;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -130,6 +128,7 @@ class CompanyRoundsTest {
 
     private static void answerFollowUps(String round) throws Exception {
         for (int i = 0; i < 6 && !page(round).contains("That's all from me"); i++) {
+            post(round + "/probe", Map.of("item", "0"));
             post(
                     round + "/ask",
                     Map.of(
@@ -217,15 +216,5 @@ class CompanyRoundsTest {
         assertThat(new PastedReadings(api).request(state(round).subject()))
                 .contains("prefix sums")
                 .doesNotContain("hope for the best");
-    }
-
-    @Tag("long")
-    @Test
-    void aComplexityThatOvertakesTheVerdictIsAnAnswer() throws Exception {
-        String round = solvedWithoutRuns(TRACE, "2");
-        var whileJudging = new MockEvent.Approach(0, "O(n) time and space.", new Costs("n", "n"), Optional.empty());
-        new MockEventLog(server.store().journal()).append(state(round).id(), whileJudging, CLOCK.instant());
-
-        assertThat(debrief(round)).contains("Accepted in", "it counts as a yes", "O(n) time and space.");
     }
 }

@@ -307,7 +307,7 @@ class MockLoopTest {
     }
 
     @Test
-    void theInterviewerReactsToAcceptedCodeAndToTheComplexity() throws Exception {
+    void theInterviewerReactsToAcceptedCode() throws Exception {
         String session = interview("two-sum");
         Map<String, String> costs = Map.of("item", "0", "text", "a map", "time", "n", "space", "n");
         form(session + "/approach", costs);
@@ -331,10 +331,8 @@ class MockLoopTest {
         }
 
         assertThat(get(session).body())
-                .contains("That passes all the tests.", "One more question")
+                .contains("That passes all the tests.")
                 .doesNotContain("this round gets no grade", "time and space complexity");
-        form(session + "/complexity", costs);
-        assertThat(get(session).body()).containsOnlyOnce("One more question");
         form(session + "/end", Map.of());
         assertThat(select(session, "#outcome").text()).startsWith("Accepted in");
         assertThat(select(session, "#standing").text()).endsWith("it counts as a yes, for the code alone.");

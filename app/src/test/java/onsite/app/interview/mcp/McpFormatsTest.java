@@ -125,14 +125,14 @@ class McpFormatsTest {
     private void theConversationGoesFromAFactToTheDebrief(String format) throws Exception {
         var interview = new Interview(format);
         interview.askAndTakeAHint();
-        interview.say(PLAN, Map.of());
-        assertThat(interview.say("Am I on the right track?", Map.of("say", FIX, "help", 2)))
-                .endsWith("Interviewer: " + FIX);
+        interview.say(PLAN, "");
+        assertThat(interview.say("Am I on the right track?", FIX)).endsWith("Interviewer: " + FIX);
         interview.checkThatNothingLeaked();
 
         interview.finishTheSession();
         assertThat(interview.endAndRead()).contains("The whole debrief");
-        assertThat(interview.page()).contains(FIX, "counted as a hint");
+        assertThat(interview.page()).contains(FIX);
+        assertThat(interview.page().contains("The help you got")).isEqualTo(interview.hasHints());
     }
 
     @Tag("long")
@@ -140,11 +140,12 @@ class McpFormatsTest {
     @ValueSource(strings = {"squash", "sql", "levels"})
     void theAppFollowsTheWorkFromAWrongDraftToAPass(String format) throws Exception {
         var interview = new Interview(format);
-        interview.say(PLAN, Map.of());
+        interview.say(PLAN, "");
         interview.typeAWrongDraft();
-        assertThat(interview.say("I'm done.", Map.of("say", "Looks right to me.", "help", 0)))
-                .contains("The work on the candidate's screen", interview.sample.challenge())
-                .doesNotContain("Looks right to me.");
+        assertThat(interview.say("I'm done.", "")).contains("Their work as it is now");
+        assertThat(interview.use("run_draft")).contains("fails").doesNotContain("Interviewer: ");
+        assertThat(interview.use("show_failing_case"))
+                .containsSubsequence("Interviewer: ", interview.sample.challenge());
         assertThat(interview.act("next_question")).contains("only once the candidate has finished");
         assertThat(interview.call("end_round", Map.of())).contains("hasn't finished");
         interview.checkThatNothingLeaked();
@@ -153,7 +154,7 @@ class McpFormatsTest {
         for (int stage = 1; stage < stages; stage++) {
             interview.submit(stage);
             Brief next = interview.brief(stage + 1).orElseThrow();
-            assertThat(interview.say("Okay.", Map.of()))
+            assertThat(interview.say("Okay.", ""))
                     .containsIgnoringWhitespaces(next.statement())
                     .contains(next.agenda().opening());
         }
@@ -227,8 +228,17 @@ class McpFormatsTest {
             return result;
         }
 
-        String say(String words, Map<String, Object> turn) {
-            return call("say", turn.isEmpty() ? Map.of("words", words) : Map.of("words", words, "turn", turn));
+        /// @param reply empty to keep quiet
+        String say(String words, String reply) {
+            return call("say", Map.of("words", words, "reply", reply));
+        }
+
+        String use(String tool) {
+            return call("use_tool", Map.of("name", tool));
+        }
+
+        boolean hasHints() {
+            return !brief(1).orElseThrow().hints().isEmpty();
         }
 
         String act(String action) {
@@ -237,13 +247,13 @@ class McpFormatsTest {
 
         void askAndTakeAHint() {
             Brief brief = brief(1).orElseThrow();
-            String fact = Patterns.find("FACT_ID.*\n- (\\d+): ", results.toString());
-            assertThat(say("What can I assume?", Map.of("facts", List.of(fact), "say", "")))
-                    .endsWith("Interviewer: " + brief.answers(List.of(Integer.valueOf(fact))));
+            assertThat(results.toString())
+                    .containsIgnoringWhitespaces(
+                            brief.facts().firstEntry().getValue().answer());
             if (brief.hints().isEmpty()) {
-                assertThat(results).doesNotContain("- hint:");
+                assertThat(results).doesNotContain("- give_hint:");
             } else {
-                assertThat(act("hint"))
+                assertThat(use("give_hint"))
                         .contains("Interviewer: " + brief.hints().firstEntry().getValue());
             }
         }

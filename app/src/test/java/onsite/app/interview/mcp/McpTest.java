@@ -93,6 +93,14 @@ class McpTest {
             return call("say", Map.of("round", id, "words", words));
         }
 
+        String say(String words, String reply) {
+            return call("say", Map.of("round", id, "words", words, "reply", reply));
+        }
+
+        String use(String tool) {
+            return call("use_tool", Map.of("round", id, "name", tool));
+        }
+
         String act(String action, Map<String, String> fields) {
             return call("act", Map.of("round", id, "action", action, "fields", fields));
         }
@@ -123,7 +131,22 @@ class McpTest {
     }
 
     private static void introduce(Round round) {
-        assertThat(round.say("Sure. I'm a backend engineer at a bakery.")).contains("Let's get started.");
+        round.say("Sure. I'm a backend engineer at a bakery.", "Thanks.");
+        assertThat(round.use("next_question")).contains("Interviewer: ");
+    }
+
+    @Test
+    void askingForTheNextQuestionOnlyEndsAnIntroduction() throws Exception {
+        Round round = Round.of(call("start_round", Map.of("kind", "behavioral")));
+        round.say("I'm a backend engineer at a bakery.", "Thanks.");
+
+        assertThat(round.act("next_question", Map.of())).contains("Interviewer: ");
+        assertThat(round.page().select("#talk[data-item=0] #opening")).isNotEmpty();
+        round.end();
+
+        Round both = behavioral();
+        assertThat(both.act("next_question", Map.of())).contains("question 1 of");
+        both.end();
     }
 
     @Test
@@ -133,6 +156,7 @@ class McpTest {
                 .containsExactlyInAnyOrder(
                         "start_round",
                         "say",
+                        "use_tool",
                         "act",
                         "run",
                         "end_round",
@@ -161,9 +185,7 @@ class McpTest {
     @Test
     void aBehavioralRoundGetsItsGradeFromTheAppsFirstReply() throws Exception {
         Round round = behavioral();
-        var turn = Map.of("say", "Where did you keep it?", "help", 0, "topic", "own");
-        assertThat(call("say", Map.of("round", round.id(), "words", STORY, "turn", turn)))
-                .isEqualTo("Interviewer: Where did you keep it?");
+        assertThat(round.say(STORY, "Where did you keep it?")).endsWith("Interviewer: Where did you keep it?");
 
         String request = round.end();
         assertThat(request).contains("submit_reading", "## The bar", STORY, "Where did you keep it?");
@@ -258,7 +280,7 @@ class McpTest {
                 {"jsonrpc":"2.0","method":"notifications/initialized"}
                 """);
             assertThat(in.readLine()).contains("serverInfo");
-            out.print(line(1, "say", "{'round':'%s','words':'It was May.','turn':null}".formatted(round.id())));
+            out.print(line(1, "say", "{'round':'%s','words':'It was May.','reply':null}".formatted(round.id())));
             assertThat(in.readLine()).contains("Candidate: It was May.");
             out.print(line(2, "say", "{'round':'%s','words':null}".formatted(round.id())));
             assertThat(in.readLine()).contains("\"isError\":true", "words");
@@ -335,7 +357,7 @@ class McpTest {
             server = newServer();
             api = new ApiClient(server);
         }
-        assertThat(round.say(STORY)).contains("Interviewer: ");
+        assertThat(round.say(STORY, "Why?")).endsWith("Interviewer: Why?");
         round.end();
     }
 
@@ -394,15 +416,15 @@ class McpTest {
     }
 
     private static void answer(Round round, int item, String screen) throws Exception {
-        if (screen.contains("- approach:")) {
+        if (screen.contains("- test:")) {
             code(round, item, screen);
         } else if (screen.contains("- estimate:")) {
             design(round);
         } else {
-            if (screen.contains("about yourself")) {
+            if (screen.contains("Interviewer: Hi, thanks for coming.")) {
                 introduce(round);
             }
-            assertThat(round.say(STORY)).startsWith("Interviewer: ");
+            assertThat(round.say(STORY, "Why?")).endsWith("Interviewer: Why?");
         }
     }
 
@@ -415,20 +437,11 @@ class McpTest {
             problem = TestContent.FEW.resolve(
                     "problems/" + state.items().get(item).exercise().slug().text());
         }
-        assertThat(call(
-                        "say",
-                        Map.of(
-                                "round",
-                                round.id(),
-                                "words",
-                                "How big can it get?",
-                                "turn",
-                                Map.of("facts", List.of("1000"), "say", ""))))
-                .contains("rely on");
+        round.say("How big can it get?", "Assume that it fits in memory.");
         boolean isCache = problem.endsWith("lru-cache");
         String time = isCache ? "1" : "n";
         String plan = isCache ? "I keep a hash map and a linked list." : "I go through the input once.";
-        round.act("approach", Map.of("text", plan, "time", time, "space", "n"));
+        round.say(plan);
         String input =
                 isCache ? "LRUCache(1)\nput(1, 2)\nget(1)" : Patterns.find("(?s)```example\n(.*?)\nanswer = ", screen);
         round.act("test", Map.of("input", input, "expected", isCache ? "2" : Patterns.find("\nanswer = (.*)", screen)));
@@ -440,7 +453,7 @@ class McpTest {
             verdict = call("get_result", Map.of("call", Integer.parseInt(Patterns.find("call = (\\d+)", verdict))));
         }
         assertThat(verdict).contains("passes all the tests").doesNotContain("cpuMicros", "measured");
-        round.act("complexity", Map.of("time", time, "space", "n"));
+        round.say("That's O(" + time + ") time and O(n) space.");
     }
 
     /// A URL shortener without a cache, which costs the round its yes at most loads.
@@ -493,15 +506,11 @@ class McpTest {
         String opening = call("start_round", Map.of("kind", "coding"));
         Round round = Round.of(opening);
         String plan = "I'd sort the values, and compare each with the next. That's O(n log n) time.";
-        var note = Map.of("about", "approach", "value", "Sort the values, and compare.", "quote", "sort the values");
-        call("say", Map.of("round", round.id(), "words", plan, "turn", Map.of("say", "", "heard", List.of(note))));
+        round.say(plan);
         CLOCK.pass(Duration.ofMinutes(30));
 
-        assertThat(opening).contains("LISTEN_ID", "- dry-run:");
-        assertThat(round.end())
-                .as("the reader gets their words, not the app's note")
-                .contains(plan)
-                .doesNotContain("Sort the values, and compare.");
+        assertThat(opening).contains("Prepared facts", "- run_draft:", "- give_hint:");
+        assertThat(round.end()).contains(plan);
         assertThat(round.read(ScriptedReader.grading("strong yes")))
                 .startsWith("No.\n")
                 .contains("The measurements allow no higher grade.");
@@ -511,7 +520,8 @@ class McpTest {
     void anAppThatAlsoAsksForTheNextQuestionMovesOnOnce() {
         Round round = Round.of(call("start_round", Map.of("company", "meta", "seed", 7)));
 
-        assertThat(round.say("Let's move on to the next problem.")).contains("question 2 of");
+        round.say("Let's move on to the next problem.");
+        assertThat(round.use("next_question")).contains("question 2 of");
         assertThat(round.act("next_question", Map.of())).contains("question 2 of");
     }
 

@@ -12,7 +12,6 @@ import java.util.OptionalInt;
 import java.util.Random;
 import onsite.app.platform.rounds.InterviewerReply;
 import onsite.app.platform.rounds.MockEvent;
-import onsite.app.platform.rounds.MockEvent.Approach;
 import onsite.app.platform.rounds.MockEvent.Asked;
 import onsite.app.platform.rounds.MockEvent.Hint;
 import onsite.app.platform.rounds.MockEvent.Moved;
@@ -26,7 +25,7 @@ import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.store.SessionId;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.interview.RoundType;
-import onsite.interviewer.Costs;
+import onsite.interviewer.Intent;
 import org.junit.jupiter.api.Test;
 
 class RoundReplayTest {
@@ -112,16 +111,14 @@ class RoundReplayTest {
     }
 
     @Test
-    void aWithdrawnApproachLeavesNoTrace() {
-        begun().at(1, new Approach(0, "sorted", Costs.NONE, Optional.of(InterviewerReply.NONE)))
-                .at(1, new Stage(0, 1))
+    void aWithdrawnMessageLeavesNoTrace() {
+        begun().at(1, Asked.typed(0, "sorted", Intent.REMARK, Optional.of(InterviewerReply.listening(true))))
                 .at(2, new Withdrawn(0, 1));
 
         RoundExerciseState item = state().items().getFirst();
 
-        assertThat(item.approaches()).isEmpty();
+        assertThat(item.asked()).isEmpty();
         assertThat(item.replies()).isEmpty();
-        assertThat(item.stage()).isZero();
     }
 
     @Test
@@ -137,17 +134,6 @@ class RoundReplayTest {
         begun().at(60, new Stage(0, 1)).at(20, new Stage(0, 2));
 
         assertThat(state().used(second(0))).isEqualTo(Duration.ofSeconds(60));
-    }
-
-    @Test
-    void withAFriendCodeMayRunOnceThereIsAnApproachAndATest() {
-        begun();
-        assertThat(state().items().getFirst().mayRun()).isFalse();
-        at(1, new Approach(0, "hash", new Costs("n", "n"), Optional.empty()));
-        assertThat(state().items().getFirst().mayRun()).isFalse();
-        at(2, new MockEvent.Test(0, "[[1,2],3]", "[0,1]", ""));
-        assertThat(state().items().getFirst().mayRun()).isTrue();
-        assertThat(state().items().get(1).mayRun()).isFalse();
     }
 
     @Test

@@ -76,18 +76,16 @@ class CodingRoundTest {
         return select(round, ".latest > .prose").getFirst().text();
     }
 
-    private static String explain(String round, String text, String time) throws Exception {
+    private static void explain(String round, String text, String time) throws Exception {
         began(api.form(round + "/approach", Map.of("item", "0", "text", text, "time", time, "space", "n")));
-        return latest(round);
     }
 
-    private static String say(String round, String text) throws Exception {
+    private static void say(String round, String text) throws Exception {
         began(api.form(round + "/ask", Map.of("item", "0", "text", text)));
-        return latest(round);
     }
 
-    private static void confirm(String round) throws Exception {
-        began(api.form(round + "/confirm", Map.of("item", "0")));
+    private static String press(String round, String action) throws Exception {
+        return new RoundClient(api, round).press(action);
     }
 
     private static void test(String round, String input, String expected) throws Exception {
@@ -117,39 +115,20 @@ class CodingRoundTest {
         assertThat(api.put(round + "/code", body.toString()).statusCode()).isBetween(200, 204);
     }
 
-    /// Waits for the judge, as the page does.
-    private static String done(String round) throws Exception {
-        say(round, "I think that's it.");
-        while (!select(round, "[data-reading]").isEmpty()) {
-            api.form(round + "/observe", Map.of());
-        }
-        return latest(round);
-    }
-
     @Test
-    void theInterviewerChecksTheComplexityAndAsksWhyItWorks() throws Exception {
-        String round = round();
-        assertThat(say(round, "Should I start coding?")).contains("How would you solve it?");
-        assertThat(explain(round, "", "")).contains("haven't heard a plan");
-        assertThat(explain(round, "Try every pair.", "n^2")).contains("Can you do better than O(n²)?");
-        assertThat(explain(round, "A hash map.", "")).contains("time complexity");
-        assertThat(explain(round, "A hash map.", "1")).contains("Are you sure that's O(1)?");
-        assertThat(say(round, "No, it's linear.")).contains("How do you know that always finds the answer?");
-        assertThat(say(round, "The partner is already in the map.")).contains("Go ahead and code it.");
-    }
-
-    @Test
-    void doneOverABugGetsAFailingInputAndOnlyTheFirstIsFree() throws Exception {
+    void aCheckOverABugGetsAFailingInputAndOnlyTheFirstIsFree() throws Exception {
         String round = round();
         explain(round, "One pass, with a map from value to index.", "n");
         type(round, WRONG);
-        assertThat(done(round)).contains("Walk me through your code with nums");
+        assertThat(press(round, "check")).contains("Walk me through your code with nums");
         assertThat(select(round, ".latest code").text()).startsWith("nums");
-        assertThat(done(round)).contains("I still have the same question.");
+        assertThat(press(round, "check")).as("the same case, for free").contains("Walk me through");
         type(round, WRONG.replace("[0, 0]", "[0, 1]"));
-        assertThat(done(round)).contains("Walk me through").doesNotContain("same question");
+        assertThat(press(round, "check")).contains("Walk me through");
         type(round, RIGHT);
-        assertThat(done(round)).contains("I don't see a bug.", "submit").doesNotContain("complexity");
+        assertThat(press(round, "check"))
+                .contains("That passes my tests.", "submit")
+                .doesNotContain("complexity");
         test(round, "nums = [4, 9, 1], target = 10", "[1, 2]");
         send(round, "submit", RIGHT);
 
@@ -163,76 +142,33 @@ class CodingRoundTest {
     }
 
     @Test
-    void theLastClaimAboutSpaceCounts() throws Exception {
-        String round = round();
-        say(round, "I'd keep a map, in O(n) time and O(1) space.");
-        say(round, "Sorry, it's O(distinct) space.");
-        confirm(round);
-        test(round, "nums = [4, 9, 1], target = 10", "[1, 2]");
-        send(round, "submit", RIGHT);
-
-        assertThat(select(round, "#heard [data-about=space]").text())
-                .contains("O(distinct)")
-                .doesNotContain("O(1)");
-        assertThat(latest(round)).doesNotContain("Are you sure");
-    }
-
-    @Test
-    void theLatestMessageCanBeTurnedIntoAQuestion() throws Exception {
-        String round = round();
-        assertThat(say(round, "What's the max size?")).contains("what you can rely on");
-
-        say(round, "input sorted");
-        began(api.form(round + "/ask", Map.of("item", "0", "correct", "2")));
-        assertThat(latest(round)).contains("no particular order");
-        assertThat(page(round)).containsOnlyOnce("input sorted");
-        assertThat(select(round, "[data-explained]")).isEmpty();
-        assertThat(api.form(round + "/ask", Map.of("item", "0", "correct", "2")).statusCode())
-                .isEqualTo(409);
-    }
-
-    @Test
-    void aStuckCandidateIsOfferedAHintAndGetsItBySayingYes() throws Exception {
-        String round = round();
-        assertThat(say(round, "I'm stuck")).contains("Would you like a hint?");
-        assertThat(say(round, "Yes, please.")).contains("which number are you missing");
-        began(api.form(round + "/hint", Map.of("item", "0", "once", "yes")));
-        assertThat(select(round, "[id^=hint-]").eachAttr("id")).containsExactly("hint-0");
-    }
-
-    @Test
     void anAnswerGetsPreparedProbesAndUnsentTextCounts() throws Exception {
         String round = began(api.form("/mocks/single", Map.of("type", "behavioral")));
-        began(api.form(round + "/answer", Map.of("item", "0", "aloud", "yes"))); // skips the introduction
+        began(api.form(round + "/probe", Map.of("item", "0"))); // skips the introduction
         began(api.form(round + "/answer", Map.of("item", "0", "text", "We shipped it late.", "notes", "yes")));
-        assertThat(latest(round)).contains("Which part of that did you do yourself?");
+        String followUp = press(round, "probe");
+        assertThat(followUp).endsWith("?");
         assertThat(page(round)).containsOnlyOnce("We shipped it late.");
         assertThat(api.form(round + "/answer", Map.of("item", "0", "text", " ")).statusCode())
                 .isEqualTo(422);
-        began(api.form(round + "/answer", Map.of("item", "0", "aloud", "yes")));
         began(api.form(round + "/notes", Map.of("item", "0", "text", "I told the customer.")));
-        assertThat(page(round)).contains("(out loud)");
         assertThat(select(round, "textarea#notes").val()).endsWith("I told the customer.");
 
         began(api.form(round + "/end", Map.of()));
 
         assertThat(select(round, ".round-lines").text())
-                .containsSubsequence(
-                        "We shipped it late.",
-                        "Which part of that did you do yourself?",
-                        "What was the hardest moment",
-                        "I told the customer.");
+                .containsSubsequence("We shipped it late.", followUp, "I told the customer.");
     }
 
     @Test
     void theInterviewerSaysWhenItHasNoMoreQuestions() throws Exception {
         String round = began(api.form("/mocks/single", Map.of("type", "behavioral")));
-        began(api.form(round + "/answer", Map.of("item", "0", "aloud", "yes"))); // skips the introduction
+        began(api.form(round + "/probe", Map.of("item", "0"))); // skips the introduction
         for (int i = 0; i < 7; i++) {
-            began(api.form(round + "/answer", Map.of("item", "0", "aloud", "yes")));
+            press(round, "probe");
         }
 
-        assertThat(page(round)).containsOnlyOnce("I have no more questions");
+        assertThat(page(round)).containsOnlyOnce("That's all from me");
     }
 
     @Test
@@ -244,7 +180,7 @@ class CodingRoundTest {
         assertThat(latest(round)).contains("You expected [0, 1] for your test. Are you sure?");
         test(round, "nums = [4, 9, 1], target = 10", "[1, 2]"); // as the run showed
         send(round, "submit", WRONG);
-        assertThat(latest(round)).contains("Walk me through the case that fails");
+        assertThat(latest(round)).contains("That's not right yet.");
 
         assertThat(debrief(round)).contains("Your code wasn't accepted.", "counts as a no, for the code alone");
         assertThat(select(round, "[aria-label=Yours]")).isNotEmpty();
@@ -269,9 +205,7 @@ class CodingRoundTest {
         test(round, "nums = [4, 9, 1], target = 10", "2, 1");
         send(round, "run", RIGHT);
         send(round, "submit", RIGHT);
-        api.form(round + "/complexity", Map.of("item", "0", "time", "n^2", "space", "n"));
-        assertThat(latest(round)).containsAnyOf("Are you sure it's O(n²)?", "How would you make it faster?");
-        for (int i = 0; i < 4 && !latest(round).contains("That's all from me"); i++) {
+        while (!press(round, "probe").contains("That's all from me")) {
             say(round, "It's one pass, so O(n) time. With sorted input, I'd use two pointers.");
         }
 
@@ -281,42 +215,10 @@ class CodingRoundTest {
     }
 
     @Test
-    void theInterviewerTellsAnswersFromQuestions() throws Exception {
-        String round = round();
-        explain(round, "asdf", "n");
-        test(round, "nums = [4, 9, 1], target = 10", "[1, 2]");
-        send(round, "submit", WRONG);
-        assertThat(say(round, "It returns the same index twice.")).contains("Make your change");
-        assertThat(say(round, "Is the array sorted?")).contains("no particular order");
-        send(round, "submit", RIGHT);
-        assertThat(latest(round)).contains("One more question");
-        assertThat(page(round)).doesNotContain("as fast as expected", "You said O(n)");
-        api.form(round + "/complexity", Map.of("item", "0", "time", "n", "space", "n"));
-        assertThat(latest(round)).as("the follow-up stays open").isEqualTo("Okay.");
-        say(round, "I'd use two pointers if it's sorted.");
-        assertThat(say(round, "I'd sort it on disk.")).contains("That's all from me");
-        assertThat(page(round)).doesNotContain("go ahead", "Do you mean");
-        debrief(round);
-        assertThat(page(round.replace("/interview/session/", "/read/round/") + "/friend"))
-                .containsSubsequence("One more question", "two pointers if it's sorted.");
-    }
-
-    @Test
-    void anUnclearQuestionIsAnsweredOnceTheCandidateConfirmsIt() throws Exception {
-        String round = round();
-        assertThat(say(round, "Is it sorted, with duplicates?")).startsWith("Do you mean");
-        assertThat(say(round, "Yes.")).containsAnyOf("no particular order", "Values can repeat");
-    }
-
-    @Test
-    void aClassHasATimePerCallAndNobodyHasToNameTheirStructureTwice() throws Exception {
+    void aClassHasATimePerCall() throws Exception {
         String round = began(api.form("/interview/lru-cache", Map.of()));
-        String plan = "A hash map and a doubly linked list.";
+        explain(round, "A hash map and a doubly linked list.", "log n");
 
-        assertThat(explain(round, plan, "log n")).contains("Can you do better than O(log n) per call?");
-        assertThat(say(round, "No, wait, it's O(1), with O(n) space.")).contains("always finds the answer");
-        assertThat(explain(round, "It's O(1) per call, as the problem asks, so O(n) for n calls.", "n"))
-                .contains("Go ahead");
         assertThat(debrief(round)).contains("That takes O(1) per call");
     }
 
@@ -326,15 +228,7 @@ class CodingRoundTest {
         String solution =
                 Files.readString(TestContent.ALL.resolve("problems/top-k-frequent/submissions/accepted/solution.py"));
 
-        assertThat(say(round, "I'd try every order of the words. That's O(n!) time."))
-                .contains("Can you do better than O(n!)?");
-        assertThat(api.form(round + "/approach", Map.of("item", "0", "text", "A heap.", "time", "fast"))
-                        .statusCode())
-                .isEqualTo(422);
-        assertThat(explain(round, "Count them, and keep a heap.", "O(n + d log k)"))
-                .doesNotContain("Are you sure");
         say(round, "I'd count the words, and keep a heap of size k. That's O(N log K) time and O(D) space.");
-        confirm(round);
         test(round, "words = [\"a\", \"b\", \"a\"], k = 1", "[\"a\"]");
         send(round, "submit", solution);
 
@@ -409,8 +303,10 @@ class CodingRoundTest {
         test(round, "nums = [4, 9, 1], target = 10", "[1, 2]");
         send(round, "submit", RIGHT);
 
+        String question = press(round, "probe");
+
         assertThat(page(round)).contains("that question stays unanswered");
         debrief(round);
-        assertThat(select(round, ".round-lines > li").getLast().text()).contains("Interviewer", "One more question");
+        assertThat(select(round, ".round-lines > li").getLast().text()).contains("Interviewer", question);
     }
 }

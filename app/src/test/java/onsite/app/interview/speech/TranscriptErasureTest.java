@@ -70,7 +70,7 @@ class TranscriptErasureTest {
 
     private RoundClient recordedRound(Server server, PracticeRounds rounds) throws Exception {
         var round = new RoundClient(rounds.api(), rounds.post("/mocks/single", Map.of("type", "behavioral")));
-        round.post("answer", Map.of("aloud", "yes")); // skips the introduction
+        round.press("probe"); // skips the introduction
         clock.pass(Duration.ofMinutes(1));
         round.post("answer", Map.of("text", PracticeRounds.STORY));
         List<TimeRange> time = List.of(new TimeRange(1_000, 4_000));

@@ -185,7 +185,6 @@ final class SolutionLockContractTest extends ExerciseContract {
             String cause =
                     "The filter compared the month with the whole date, so I compare the prefix, and a test lists one month.";
             post(address(round) + "/ask", Map.of("item", "0", "text", cause));
-            post(address(round) + "/confirm", Map.of("item", "0"));
         }
     }
 

@@ -14,6 +14,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
@@ -68,14 +70,24 @@ public final class ChatServer implements AutoCloseable {
         return new Response(200, body.toString());
     }
 
+    /// Calls a tool without arguments, and says nothing.
+    public static Response calling(String tool) {
+        return responding("data: {'choices':[{'delta':{'tool_calls':[{'index':0,'id':'call_1','type':'function',"
+                + "'function':{'name':'" + tool + "','arguments':'{}'}}]},'finish_reason':'tool_calls'}]}\n\n");
+    }
+
+    /// An interviewer's reply if it keeps quiet.
+    public static Response silent() {
+        return saying("(silent)");
+    }
+
     /// Calls the tool of Setup's connection test, and otherwise says "Why?".
     public static Response passingTheTest(Request request) {
         String tool = request.body().at("/tools/0/function/name").asText();
         if (!tool.equals("run_sample_tests") || request.body().findValue("tool_call_id") != null) {
             return saying("Why?");
         }
-        return responding("data: {'choices':[{'delta':{'tool_calls':[{'index':0,'id':'call_1','type':'function',"
-                + "'function':{'name':'" + tool + "','arguments':'{}'}}]},'finish_reason':'tool_calls'}]}\n\n");
+        return calling(tool);
     }
 
     /// @param json the whole response, with single quotes
@@ -85,6 +97,12 @@ public final class ChatServer implements AutoCloseable {
 
     public void behave(Behavior how) {
         behavior = how;
+    }
+
+    /// Gives these replies in turn, and is [#silent] after them.
+    public void script(Response... replies) {
+        var left = new ConcurrentLinkedQueue<>(List.of(replies));
+        behave(_ -> Objects.requireNonNullElse(left.poll(), silent()));
     }
 
     /// Replies to Ollama's `/api/tags` and `/api/show`, which aren't among the [#requests].

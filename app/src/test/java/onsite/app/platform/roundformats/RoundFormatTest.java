@@ -30,7 +30,7 @@ import onsite.app.platform.lifecycle.ExerciseTypeFeature;
 import onsite.app.platform.terminal.Terminal;
 import onsite.app.toy.ToyType;
 import onsite.exercise.interview.RoundType;
-import onsite.rubrics.AnswerType;
+import onsite.interviewer.Agenda;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -112,14 +112,14 @@ class RoundFormatTest {
                 .contains("id=\"editor\"", "Get a hint")
                 .doesNotContain("English.");
 
-        api.form(round + "/ask", Map.of("item", "0", "text", "Which language do you speak?"));
+        api.form(round + "/ask", Map.of("item", "0", "question", "0"));
+        api.form(round + "/probe", Map.of("item", "0"));
         api.form(round + "/ask", Map.of("item", "0", "text", "My plan is to print a word."));
         for (int hint = 0; hint < 3; hint++) {
             api.form(round + "/hint", Map.of("item", "0"));
         }
 
-        String probe =
-                AnswerType.APPROACH.rubric().criterion("argument").orElseThrow().probe();
+        String probe = Agenda.CODING.askApproach();
         assertThat(api.get(round).body()).containsSubsequence("English.", probe, "Think of a phone call.");
         assertThat(solve(round)).contains("The third hint gave it away.");
     }
@@ -138,10 +138,10 @@ class RoundFormatTest {
             String opening = app.call("start_round", Map.of("kind", "manners"));
             String round = Patterns.find("id is (\\w+)", opening);
 
-            assertThat(opening).contains("Greet the interviewer.");
-            assertThat(app.call("say", Map.of("round", round, "words", "Which language do you speak?")))
-                    .contains("English.");
-            assertThat(app.call("act", Map.of("round", round, "action", "hint")))
+            assertThat(opening).contains("Greet the interviewer.", "Which language do you speak? English.");
+            assertThat(app.call("say", Map.of("round", round, "words", "Which language?", "reply", "English.")))
+                    .contains("Interviewer: English.");
+            assertThat(app.call("use_tool", Map.of("round", round, "name", "give_hint")))
                     .contains("Think of a phone call.");
         }
     }

@@ -20,8 +20,6 @@ import onsite.exercise.interview.Grade;
 import onsite.exercise.interview.Level;
 import onsite.exercise.interview.LoopPhase;
 import onsite.exercise.interview.RoundType;
-import onsite.interviewer.Costs;
-import onsite.interviewer.Evidence;
 import onsite.interviewer.Intent;
 import onsite.interviewer.Move;
 import onsite.interviewer.Topic;
@@ -33,17 +31,13 @@ class MockEventTest {
     private static final Optional<SubmissionId> SUBMISSION = SubmissionId.of("b".repeat(26));
     private static final RoundPlan.Item PROBLEM =
             new RoundPlan.Item(RoundType.CODING, ExerciseId.of("two-sum"), 35, true, true);
-    private static final Costs COSTS = new Costs("n", "1", "O(k)", "constant");
 
     private static final Optional<InterviewerReply> REPLY = Optional.of(new InterviewerReply(
             List.of(1000),
             "tiny",
             "It timed out.",
             true,
-            true,
-            Optional.of(new InterviewerReply.Spoken(Move.PROBE, Topic.Criterion.of("result"), "Yes.", "How?", 1, true)),
-            Optional.of(List.of(new StoredObservation(
-                    StoredObservation.About.DRY_RUN, "[1]", "1", Evidence.proposed("It gives 1."))))));
+            Optional.of(new InterviewerReply.Spoken(Move.PROBE, Topic.Criterion.of("result"), "Yes.", "How?", 1))));
 
     private static final InterviewLoopPlan.StoredRound ROUND_OF_LOOP = new InterviewLoopPlan.StoredRound(
             LoopPhase.ONSITE,
@@ -82,12 +76,8 @@ class MockEventTest {
             new MockEvent.Said(0, "Go on."),
             new MockEvent.Said(0, "How?", Optional.of(InterviewerReply.NONE)),
             new MockEvent.Hint(0, OptionalInt.of(0), true),
-            new MockEvent.Approach(0, "One pass.", COSTS, REPLY),
             new MockEvent.Withdrawn(0, 3),
-            new MockEvent.Confirmed(0, 3),
-            new MockEvent.Dismissed(0, 3, 1),
             new MockEvent.Test(0, "[1]", "1", "It returns at once."),
-            new MockEvent.Complexity(0, COSTS),
             new MockEvent.Run(0, Optional.empty()),
             new MockEvent.Submitted(0, SUBMISSION),
             new MockEvent.Notes(0, ""),

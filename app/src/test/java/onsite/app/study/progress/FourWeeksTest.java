@@ -209,7 +209,7 @@ class FourWeeksTest {
     private void tellAStoryThatNobodyReads() throws Exception {
         String round = candidate.send("/mocks/single", Map.of("type", "behavioral"));
         String story = "We had a deadline, and the team worked hard. I helped where I could, and we shipped it.";
-        candidate.send(round + "/answer", Map.of("item", "0", "aloud", "yes")); // skips the introduction
+        candidate.send(round + "/probe", Map.of("item", "0")); // skips the introduction
         candidate.send(round + "/answer", Map.of("item", "0", "text", story, "notes", "yes"));
         candidate.spend(Duration.ofMinutes(30));
         candidate.send(round + "/end", Map.of());

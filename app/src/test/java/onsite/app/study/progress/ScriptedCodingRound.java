@@ -69,7 +69,7 @@ record ScriptedCodingRound(ScriptedCandidate candidate, String slug, String addr
 
     void submit() throws Exception {
         judge("/submit");
-        candidate.send(address + "/complexity", Map.of("item", "0", "time", cost("time"), "space", cost("space")));
+        candidate.send(address + "/approach", Map.of("item", "0", "time", cost("time"), "space", cost("space")));
     }
 
     private void judge(String action) throws Exception {

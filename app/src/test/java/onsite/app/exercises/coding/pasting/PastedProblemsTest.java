@@ -279,7 +279,7 @@ class PastedProblemsTest {
         String round = user.send("/interview/" + Paster.slug(address), Map.of());
         assertThat(user.api().form(address + "/delete", Map.of()).statusCode()).isEqualTo(409);
 
-        user.api().form(round + "/ask", Map.of("item", "0", "text", "Can a price be zero or negative?"));
+        user.api().form(round + "/ask", Map.of("item", "0", "question", "0"));
         assertThat(user.page(round).text()).contains("consecutive nights", "Every price is at least 1.");
         CLOCK.pass(Duration.ofMinutes(6));
         user.send(round + "/end", Map.of());
