@@ -5,7 +5,6 @@ import io.javalin.http.HttpStatus;
 import java.time.Duration;
 import java.util.Optional;
 import onsite.app.platform.modelclient.InterviewerTurns.Conversation;
-import onsite.app.platform.modelclient.InterviewerTurns.Key;
 import onsite.app.platform.modelclient.InterviewerTurns.Progress;
 import onsite.app.platform.text.RecordJson;
 import onsite.app.platform.web.FormParams;
@@ -21,8 +20,8 @@ public record InterviewerSeat(ModelAccess access, String subject, String convers
 
     private static final Duration WAIT_MAX = Duration.ofSeconds(10);
 
-    private Key key() {
-        return new Key(access.person(), conversation);
+    private InterviewerTurns.Key key() {
+        return new InterviewerTurns.Key(access.person(), conversation);
     }
 
     /// Returns at once.

@@ -34,7 +34,7 @@ public record ModelAccess(LanguageModels models, PersonId person) {
         return allowed().map(LanguageModelClient::server);
     }
 
-    /// Whether the model has passed the check, which lets it interview, take notes and grade. Never waits for one.
+    /// Whether the model has passed the check, which lets it interview and grade. Never waits for one.
     public boolean hasPassed() {
         return server().filter(models.checks()::hasPassed).isPresent();
     }

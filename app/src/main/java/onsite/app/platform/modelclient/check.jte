@@ -9,13 +9,13 @@
       <button class="small without-script">Refresh</button>
     </form>
   @elseif(check.passed())
-    <p id="check-result"><b>Passed.</b> ${check.lacksTools() ? "It can take notes and grade. It can't interview, because it doesn't call tools." : "It can interview, take notes and grade."}</p>
+    <p id="check-result"><b>Passed.</b> ${check.lacksTools() ? "It can grade. It can't interview, because it doesn't call tools." : "It can interview and grade."}</p>
   @else
     <p id="check-result">
       @if(check.result().isPresent())
-        <b>Failed.</b> It didn't grade every sample round correctly. It still gives advice, but its grades don't count, and the built-in interviewer talks instead.
+        <b>Failed.</b> It didn't grade every sample round correctly. It still gives advice, but its grades don't count, and your rounds are guided instead.
       @else
-        <b>Not checked yet.</b> Before it can interview, take notes or grade, it has to grade a few sample rounds correctly.
+        <b>Not checked yet.</b> Before it can interview or grade, it has to grade a few sample rounds correctly.
       @endif
     </p>
     @if(!check.trouble().isEmpty())<p class="notice bad" role="alert">The check stopped. ${check.trouble()}</p>@endif

@@ -23,9 +23,9 @@
     @elseif(offer instanceof ModelOffer.Check check)
       <input type="hidden" name="server" value="${check.server().serverDigest()}">
       @if(check.failed())
-        <p>${check.server().model()} failed the check, so you get the built-in interviewer.</p>
+        <p>${check.server().model()} failed the check, so you get a guided round.</p>
       @else
-        <p>${check.server().model()} has to pass a short check before it can interview you. Until then, you get the built-in interviewer.</p>
+        <p>${check.server().model()} has to pass a short check before it can interview you. Until then, you get a guided round.</p>
       @endif
       <div class="row">
         <a class="button" href="/setup#language-model">See the check</a>
@@ -33,7 +33,7 @@
       </div>
     @else
       <p>
-        The built-in interviewer follows fixed rules, so it sometimes misunderstands you. A language model talks freely, and can grade your answers.
+        Without a language model, a round is guided: you get prepared questions, and nobody answers you. A model holds a real conversation, and can grade it.
         If you don't have an API key, you can run a model on this computer, <a href="/setup#assistant">let your AI assistant interview you</a>, or paste your answers into any chat afterward.
       </p>
       <div class="row">

@@ -29,7 +29,7 @@
     </details>
   @else
     <p>
-      With a language model, the interviewer speaks freely, takes notes on what you say, and can grade your answers.
+      A language model can interview you, and grade your answers.
       Requirements still come from Onsite, word for word. In a round, the model never changes a verdict, but its help counts like hints.
     </p>
     @template.platform.setup.choose-model(choice = choice)
