@@ -194,9 +194,6 @@ deepDives:
     ask: A launch adds {crowd} clicks in 5 seconds, on top of the peak. We keep measuring for another 30 seconds. What happens to the people who click?
     predict: [{measure: errors, ask: "How many requests fail?", unit: "%", within: 10 points}, {measure: latency, ask: "What's the p99 now?", unit: ms, within: 2x}]
     event: {component: aggregators, add: crowd, of: click, lasts: 5s, done: 30s}
-    replies:
-      - {to: ["We autoscale.", "Add servers when it happens."], say: "It's over in 5 seconds. How long does a new server take to start?"}
-      - {to: ["We sample the clicks.", "We shed load."], say: "Each click is money, and a person who's waiting for a page. Which ones would you drop?"}
     missed: "{result} Which parts does a redirect have to wait for, and which can catch up later?"
     strong: Redirect as soon as the click is in a log. Size everything up to the log for the spike, and let the aggregators catch up afterward.
   - id: dead-cache
@@ -204,9 +201,6 @@ deepDives:
     ask: Your caches die, whether they hold ads or the clicks that you've already seen. What happens to a click?
     predict: [{measure: errors, ask: "How many requests fail?", unit: "%", within: 10 points}, {measure: latency, ask: "What's the p99 now?", unit: ms, within: 2x}]
     event: {component: links, set: {hits: 0, errors: 1}}
-    replies:
-      - {to: ["We fail over to a replica.", "The cache is replicated."], say: "The same bad config took the replica down. Does the person still reach the advertiser?"}
-      - {to: ["We skip the duplicate check.", "We fail open."], say: "Then duplicates get into the log. What keeps them off the bill?"}
     missed: "{result} What does a redirect need from the cache, and where else could it come from?"
     strong: Put the destination in the signed link, or size the ads database for every click. Make any duplicate check in a cache optional, and drop duplicates again behind the log.
   - id: growth

@@ -193,9 +193,6 @@ deepDives:
     ask: The search index stops answering for 8 seconds, and then recovers. What happens to the edits and bookings in that time?
     predict: [{measure: errors, ask: "What share of all requests fails?", unit: "%", within: 5 points}, {measure: freshness, ask: "How late do the slowest changes reach search?", unit: s, within: 2x}]
     event: {component: search, set: {servers: 0}, lasts: 8s, done: 30s}
-    replies:
-      - {to: ["We ignore the error.", "Search is best effort."], say: "The booking is saved, and search never hears about it. When does that get fixed?"}
-      - {to: ["We roll the edit back.", "Fail the request."], say: "Should nobody be able to book while search is down?"}
     missed: "{result} Does an edit have to wait for the index?"
     strong: Commit each change together with an entry in a change log, and respond. Workers copy the calendar to search with its version, and retry until that succeeds.
   - id: resync
@@ -203,9 +200,6 @@ deepDives:
     ask: Another site is back after an outage, and {resync} changed feeds arrive at once. Unless workers take them off a queue, they hit your services within five seconds. What happens to hosts' edits?
     predict: [{measure: errors, ask: "What share of all requests fails?", unit: "%", within: 5 points}, {measure: freshness, ask: "How long does an edit take to reach search?", unit: s, within: 2x}]
     event: {component: importers, add: resync, of: import, bulk: true}
-    replies:
-      - {to: ["Drop them and wait for the next hour.", "Skip the imports."], say: "They list nights that are already sold. How long do you want to keep offering those?"}
-      - {to: ["Add more workers.", "Autoscale the workers."], say: "They all write to the database that takes bookings. How fast can it go?"}
     missed: "{result} Do imports have workers of their own?"
     strong: Queue imports for their own workers, at a pace that the database can take. Keep only the newest feed for each place and site, and write only what changed.
   - id: growth

@@ -200,9 +200,6 @@ deepDives:
     ask: It's Sunday evening, and the calendar cache dies. What happens to calendars, and to bookings?
     predict: [{measure: errors, ask: "How many requests fail?", unit: "%", within: 10 points}, {measure: latency, ask: "What's the p99 now?", unit: ms, within: 2x}]
     event: {component: cache, set: {hits: 0, errors: 1}}
-    replies:
-      - {to: ["We fall back to the database.", "The database takes over."], say: "It now gets ten times as many reads. Is that the database that takes the bookings?"}
-      - {to: ["We fail over to a standby cache.", "We restart the cache."], say: "It starts empty, and there are millions of calendars. Who serves them until it's warm?"}
     missed: "{result} How many database machines do all those views need?"
     strong: Calendars may be a minute old, so serve them from read replicas, and have enough for the whole peak. Only bookings and other writes go to the primary.
   - id: price-upload
@@ -210,9 +207,6 @@ deepDives:
     ask: A pricing tool sends {upload} price changes at once. Unless workers take them off a queue, they hit your services within five seconds. What happens to the guests?
     predict: [{measure: errors, ask: "How many requests fail?", unit: "%", within: 10 points}, {measure: latency, ask: "What's the p99 now?", unit: ms, within: 2x}]
     event: {component: pricing, add: upload, of: price, bulk: true}
-    replies:
-      - {to: ["Add more workers.", "Autoscale the workers."], say: "They all write to the database. How many writes a second can it take before bookings wait?"}
-      - {to: ["Rate limit the tool.", "Return 429."], say: "It doesn't retry, so those prices would stay wrong. Where can they wait?"}
     missed: "{result} Which work can wait, and how fast can the database take it?"
     strong: Queue price changes for a few workers that do nothing else. Their number limits how fast the upload reaches the database, so bookings always find room.
   - id: growth

@@ -196,9 +196,6 @@ deepDives:
     ask: The provider's nodes switch branches, and for 8 seconds, they take 4 seconds per call instead of 40 ms. What happens to balance checks, and to new deposits?
     predict: [{measure: errors, ask: "What share of all requests fails?", unit: "%", within: 5 points}, {measure: freshness, ask: "How late do the slowest deposits show up?", unit: s, within: 2x}]
     event: {component: nodes, set: {slower: 100}, lasts: 8s, done: 30s}
-    replies:
-      - {to: ["We trust the notification.", "Credit it anyway."], say: "It came from the branch that they're abandoning. What did you just credit?"}
-      - {to: ["We switch to another node.", "Fail over to a second provider."], say: "That one is five blocks behind. Is that a reorganization?"}
     missed: "{result} Does anybody have to wait for a node?"
     strong: Serve balances from our database, and follow the chains in the background. Until a node answers, nothing gains confirmations, and then we resume from our saved block.
   - id: deep-reorg
@@ -206,9 +203,6 @@ deepDives:
     ask: Quartz switches branches, and {replaced} deposits have to be redone. Unless workers take them off a queue, they hit your services within five seconds. What happens to Granite's deposits?
     predict: [{measure: errors, ask: "What share of all requests fails?", unit: "%", within: 5 points}, {measure: freshness, ask: "How long does a Granite deposit take to show up?", unit: s, within: 2x}]
     event: {component: quartz-follower, add: replaced, of: quartz, bulk: true}
-    replies:
-      - {to: ["Process the blocks in parallel.", "Add more workers."], say: "One worker applies a new block before another has undone the old one. What does the balance say?"}
-      - {to: ["Skip to the latest block.", "Only process the new tip."], say: "The blocks in between hold deposits. Who credits those?"}
     missed: "{result} Does each chain have workers of its own?"
     strong: Give each chain its own follower and position. It may fetch blocks in parallel, but applies them in order. The other chain never waits for it.
   - id: growth

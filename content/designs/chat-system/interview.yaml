@@ -324,9 +324,6 @@ deepDives:
     ask: Your caches die, including the one that knows which server each person is connected to. What happens?
     predict: [{measure: errors, ask: "How many requests fail?", unit: "%", within: 10 points}, {measure: latency, ask: "What's the p99 now?", unit: ms, within: 2x}]
     event: {component: directory, set: {hits: 0, errors: 1}}
-    replies:
-      - {to: ["We restart the cache.", "We bring it back up."], say: "It comes back empty. Who fills it?"}
-      - {to: ["The cache is replicated.", "We fail over to a standby cache."], say: "The standby died, too. Where else can you look?"}
     missed: "{result} Where else can you look up a recipient, and does sending suffer?"
     strong: Also store who is connected where in a separate database. Even if every message needs a lookup there, saving messages doesn't slow down.
   - id: push-hangs
@@ -334,9 +331,6 @@ deepDives:
     ask: The push notification service hangs. What do people notice while they're chatting?
     predict: [{measure: errors, ask: "How many requests fail?", unit: "%", within: 10 points}, {measure: latency, ask: "What's the p99 now?", unit: ms, within: 2x}]
     event: {component: push, set: {servers: 0}}
-    replies:
-      - {to: ["Add more servers.", "We scale out."], say: "It isn't our service. You'd just have more servers waiting."}
-      - {to: ["We retry the notification.", "We try again later."], say: "Who waits in the meantime?"}
     missed: "{result} Does the sender have to wait for a notification?"
     strong: Save the message, confirm it, and send the notification in the background. Give up after half a second, because the message is safe anyway.
   - id: growth

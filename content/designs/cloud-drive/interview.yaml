@@ -214,9 +214,6 @@ deepDives:
     ask: A network outage ends. Even with jitter, {crowd} more devices sync within 5 seconds, and most have missed nothing. We keep measuring for another 5 seconds. What happens?
     predict: [{measure: errors, ask: "How many requests fail?", unit: "%", within: 10 points}, {measure: latency, ask: "What's the p99 now?", unit: ms, within: 2x}]
     event: {component: api, add: crowd, of: sync, lasts: 5s, done: 5s}
-    replies:
-      - {to: ["We autoscale.", "Add servers when it happens."], say: "It's over in 5 seconds. What's ready before then?"}
-      - {to: ["Each device lists its files.", "We compare all files."], say: "Some have 100,000 files. How could you tell with one lookup that nothing changed?"}
     missed: "{result} What's the cheapest way to tell a device that nothing has changed, and is every part on that path big enough?"
     strong: Each device sends a cursor. Compare it with the folder's latest position in a cache, and read the journal only if they differ. Keep enough API servers for the crowd.
   - id: gateways-hang
@@ -224,9 +221,6 @@ deepDives:
     ask: The servers that notify devices hang. What happens when somebody saves a file?
     predict: [{measure: errors, ask: "How many requests fail?", unit: "%", within: 10 points}, {measure: latency, ask: "What's the p99 now?", unit: ms, within: 2x}]
     event: {component: gateways, set: {servers: 0}}
-    replies:
-      - {to: ["We retry the notification.", "We try again."], say: "Does the person who saved have to wait for that?"}
-      - {to: ["We drop the notification.", "Fire and forget."], say: "Then how does the other laptop ever learn about the change?"}
     missed: "{result} Which requests have to wait for the gateways?"
     strong: Commit over plain HTTPS, and notify in the background. A notification only says that it's time to sync. Devices also sync on reconnecting and now and then, so a lost one only causes a delay.
   - id: growth

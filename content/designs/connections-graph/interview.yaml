@@ -185,9 +185,6 @@ deepDives:
     ask: On a weekday morning, a bad release empties every cache, so each lookup has to rebuild the viewer's network. What happens?
     predict: [{measure: errors, ask: "How many requests fail?", unit: "%", within: 10 points}, {measure: latency, ask: "What's the p99 now?", unit: ms, within: 2x}]
     event: {component: networks, also: memory or cdn, set: {hits: 0}}
-    replies:
-      - {to: ["We warm up the cache.", "Rebuild it in the background."], say: "From which shards? And who answers the lookups until then?"}
-      - {to: ["We coalesce identical requests.", "Use single flight."], say: "Every viewer has a different network. What's there to merge?"}
     missed: "{result} How many calls reach the shards when every lookup misses?"
     strong: Give the shards enough replicas for a miss on every lookup. Keep each miss cheap, with one batched call per shard, merged on that shard.
   - id: slow-shard
@@ -195,9 +192,6 @@ deepDives:
     ask: One replica of one shard struggles, so 7% of calls to the graph take 15 times as long. What happens to the p99?
     predict: [{measure: latency, ask: "What's the p99 now?", unit: ms, within: 2x}, {measure: errors, ask: "How many requests fail?", unit: "%", within: 5 points}]
     event: {component: shards, also: index, set: {slower: 15}, share: 0.07}
-    replies:
-      - {to: ["We skip the slow shard.", "Return partial results."], say: "The only shared connection was on that shard. What distance do you show?"}
-      - {to: ["Add more shards.", "Add more machines."], say: "That replica is still slow. How long does a lookup wait for it?"}
     missed: "{result} How long should a 20 ms call run before you try another replica? Do the shards have room for the slow calls, too?"
     strong: Give up on a call after about 90 ms, and retry it on another replica, twice if necessary. Leave spare capacity, because the abandoned calls keep running.
   - id: growth

@@ -195,9 +195,6 @@ deepDives:
     ask: Every database stalls for 3 seconds, while the logs and caches keep working. We keep measuring for another 10 seconds. Can customers still trade and see prices?
     predict: [{measure: errors, ask: "What share of all requests fails?", unit: "%", within: 5 points}, {measure: latency, ask: "What's the p99?", unit: ms, within: 2x}]
     event: {component: ledger, also: storage or index, set: {servers: 0}, lasts: 3s, done: 10s}
-    replies:
-      - {to: ["Skip the balance check.", "Make the database call optional."], say: "Then I can buy with money that I don't have. What else knows my balance?"}
-      - {to: ["Fail over to a replica.", "Use a standby database."], say: "It's on the same storage. What does an order need a database for?"}
     missed: "{result} Does any request wait for a database?"
     strong: The log is the source of truth. Balances and books live in memory, and can be rebuilt from it. The ledger database only follows the log, so it can fall behind, retry, and catch up.
   - id: new-listing
@@ -205,9 +202,6 @@ deepDives:
     ask: A new pair opens, and gets {rush} orders at once. They pile up at the first workers that they reach. What happens to the other pairs?
     predict: [{measure: freshness, ask: "How long does an order for another pair take?", unit: s, within: 2x}]
     event: {component: listing-matcher, add: rush, of: listing, bulk: true}
-    replies:
-      - {to: ["Add more matchers for that pair.", "Shard the pair by customer."], say: "Two matchers see the same sell order. Which one gets to fill it?"}
-      - {to: ["Partition by pair.", "Hash the pair to a partition."], say: "Which other pairs land in the same partition?"}
     missed: "{result} Which workers does the new pair share with the others?"
     strong: Give the new pair its own log, matcher and settlement before it opens. Its orders still go one at a time, and only its own traders wait.
   - id: growth

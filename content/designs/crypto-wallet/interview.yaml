@@ -193,10 +193,6 @@ deepDives:
     ask: For 12 seconds, the signer takes 6 seconds per call instead of 400 ms. Every call still goes through, and we keep measuring for another 30 seconds. An idempotency key on your arrow stands for reusing the nonce. What happens to withdrawals?
     predict: [{measure: errors, ask: "What share of all requests fails?", unit: "%", within: 5 points}, {measure: twice, ask: "How many withdrawals a second are sent twice, on average?", unit: /s, within: 3x}]
     event: {component: signer, set: {slower: 15}, lasts: 12s, done: 30s}
-    replies:
-      - {to: ["We check the chain, and retry if it isn't there.", "Look for the transaction first."], say: "It isn't there yet. It shows up a second after your retry. Now what?"}
-      - {to: ["We send it from another wallet.", "Fail over to a second signer."], say: "That wallet has its own nonces. What stops both transactions from being confirmed?"}
-      - {to: ["We fail it and refund the balance.", "Return an error."], say: "The coins arrive anyway, and the customer withdraws them again. Who pays?"}
     missed: "{result} What makes a second attempt the same transaction as the first?"
     strong: Reserve the coins and respond with “pending”. A worker saves a nonce for the withdrawal before it calls the signer, and every retry uses it. The chain accepts only one transaction per account and nonce.
   - id: catch-up
@@ -204,9 +200,6 @@ deepDives:
     ask: A node was stuck on an abandoned fork. It catches up and reports {backlog} deposits. Unless workers take them off a queue, they hit your services within five seconds. What happens to withdrawals and balance checks?
     predict: [{measure: errors, ask: "How many requests fail?", unit: "%", within: 10 points}, {measure: freshness, ask: "How long does a withdrawal wait to be sent?", unit: s, within: 2x}]
     event: {component: indexer, add: backlog, of: deposit, bulk: true}
-    replies:
-      - {to: ["Skip to the latest block.", "Drop the old ones."], say: "Those blocks hold customers' money. Who credits it?"}
-      - {to: ["Add more workers.", "Process the blocks in parallel."], say: "They all write to the ledger that withdrawals need. How fast can it go?"}
     missed: "{result} Do deposits have workers of their own?"
     strong: Give deposits their own workers, which go through the blocks at a pace that the ledger can take. Crediting late is safe, and withdrawals never wait behind deposits.
   - id: growth

@@ -253,10 +253,6 @@ deepDives:
     ask: A rack loses power, and you lose the nodes that hold a quarter of all keys. What happens to requests for those keys?
     predict: [{measure: errors, ask: "How many requests fail?", unit: "%", within: 10 points}, {measure: latency, ask: "What's the p99 now?", unit: ms, within: 2x}]
     event: {component: nodes, set: {errors: 0.25}}
-    replies:
-      - {to: ["The clients go to the database.", "We read from the database instead."], say: "How many queries can it take?"}
-      - {to: ["We start a new node.", "We replace the node."], say: "It starts empty. Who answers until it's warm?"}
-      - {to: ["The other nodes take over its keys.", "Consistent hashing moves the keys to the next node."], say: "The keys move. Do the values?"}
     missed: "{result} Who else could have had these values? Make that the fallback of your call."
     strong: The next node on the ring that's in another rack keeps a replica of each value. When a node dies, clients ask the replica, and the database hardly notices.
   - id: hot-key
@@ -264,9 +260,6 @@ deepDives:
     ask: A sale begins, and 4 out of 5 reads are for the same product. One node has it. What happens?
     predict: [{measure: latency, ask: "What's the p99 now?", unit: ms, within: 2x}]
     event: {component: nodes, set: {servers: 1}, share: 0.8}
-    replies:
-      - {to: ["Add more nodes.", "We scale out the cache."], say: "The key still has one owner. Does it help?"}
-      - {to: ["Use a better hash function.", "We rebalance the keys."], say: "It's a single key. Where would you move it?"}
     missed: "{result} How do you keep that one key off the node?"
     strong: Keep the most popular values in each app server's memory for a few seconds. Then the node hardly sees them.
   - id: cleared

@@ -186,9 +186,6 @@ deepDives:
     ask: For ten seconds, one in five calls to outside servers hangs, for a minute on average. We keep measuring for another 20 seconds. Draw a later attempt as a retry on the arrow. What happens to those pages?
     predict: [{measure: freshness, ask: "How long do the slowest 1% of pages take?", unit: s, within: 2x}]
     event: {component: websites, set: {slower: 240}, share: 0.2, lasts: 10s, done: 20s}
-    replies:
-      - {to: ["We retry.", "Retry with exponential backoff."], say: "The first call is still open. What ends it?"}
-      - {to: ["We skip those pages.", "Drop the URL."], say: "They'd work a moment later. What about the pages that only they link to?"}
     missed: "{result} When does a fetch end, and what happens to its URL then?"
     strong: Put a deadline on the whole fetch, and schedule another attempt with backoff. After several failures, record the URL as failed, and pause its host.
   - id: dead-cache
@@ -196,9 +193,6 @@ deepDives:
     ask: Your caches die, with whatever they knew about hosts and visited URLs. What happens to the crawl?
     predict: [{measure: errors, ask: "How many requests fail?", unit: "%", within: 10 points}]
     event: {component: robots, set: {hits: 0, errors: 1}}
-    replies:
-      - {to: ["We skip the check.", "We fail open."], say: "Then every link looks new, and every site looks ready. What do their owners see?"}
-      - {to: ["We rebuild the Bloom filter.", "We warm up the cache."], say: "From what, and what does the crawler do until then?"}
     missed: "{result} Where else are the visited URLs and each host's rules, and can that store take every lookup?"
     strong: Keep URLs and robots.txt rules in a durable store, and treat the cache as a copy. Batch the lookups, and size the store to take all of them.
   - id: growth

@@ -204,9 +204,6 @@ deepDives:
     ask: A deploy stops all your workers for 5 seconds, at peak. They then have 14 seconds to catch up. What happens?
     predict: [{measure: errors, ask: "How many requests fail?", unit: "%", within: 5 points}, {measure: freshness, ask: "How late are the slowest uploads counted?", unit: s, within: 2x}]
     event: {component: counters, set: {servers: 0}, lasts: 5s, done: 14s}
-    replies:
-      - {to: ["The queue holds the events.", "Kafka buffers them."], say: "It does, and new ones keep arriving. How fast does the backlog shrink?"}
-      - {to: ["We skip ahead to the newest events.", "Drop the backlog."], say: "We bill from those events. Who counts them?"}
     missed: "{result} Only spare capacity drains a backlog. How much do your workers have, and can the stores behind them take their full speed?"
     strong: The log keeps accepting uploads, and consumers resume where they stopped. To clear 5 seconds of backlog in 14, they need 36% more capacity than the peak, and so do the stores that they write to.
   - id: resent
@@ -214,9 +211,6 @@ deepDives:
     ask: The log stalls for 2.5 seconds, and then appends everything that was waiting. Apps resend a batch after an error or 2 seconds of silence, twice at most. You have 17 seconds to catch up. What happens to the counts?
     predict: [{measure: twice, ask: "Averaged over 20 seconds, how many batches a second are counted twice?", unit: /s, within: 3x}]
     event: {component: log, set: {servers: 0}, lasts: 2.5s, done: 17s, retries: 2}
-    replies:
-      - {to: ["Kafka has exactly-once delivery.", "We turn on exactly-once."], say: "The app sent two separate requests, perhaps to two collectors. What tells the log that they're the same?"}
-      - {to: ["We confirm right away, so apps don't retry.", "Acknowledge before writing."], say: "The app deletes its batch, and then your collector crashes. Where are those events?"}
     missed: "{result} Apps only try three times, so don't return errors while the log stalls. Both copies carry the same ID. Which arrow on the way to the database uses it as an idempotency key?"
     strong: Wait for the log, accept that it will hold duplicates, and drop them by batch ID. Save the IDs, the counts and the log position in one transaction.
   - id: growth

@@ -180,9 +180,6 @@ deepDives:
     ask: Every cache dies in the middle of the afternoon. Can stores still create labels, and do you still recognize their retries?
     predict: [{measure: errors, ask: "What share of all requests fails?", unit: "%", within: 5 points}, {measure: latency, ask: "What's the p99 now?", unit: ms, within: 2x}]
     event: {component: finished, set: {hits: 0, errors: 1}}
-    replies:
-      - {to: ["We skip the check.", "Fail open."], say: "A retry arrives right then. What stops the second purchase?"}
-      - {to: ["We fail over to a replica.", "Redis has a standby."], say: "It's missing the last second of keys. Which requests are about to be retried?"}
     missed: "{result} Where else could the keys be, and can that store take all the reads?"
     strong: Keep each key in the label's database, and commit both together. A cache only speeds up reads, and the database has room for all of them.
   - id: slow-carrier
@@ -190,9 +187,6 @@ deepDives:
     ask: For 8 seconds, the carrier takes 4 seconds per purchase instead of 400 ms. Every call still goes through. What happens?
     predict: [{measure: errors, ask: "What share of all requests fails?", unit: "%", within: 5 points}, {measure: twice, ask: "How many labels a second are bought twice, on average?", unit: /s, within: 3x}]
     event: {component: carrier, set: {slower: 10}, lasts: 8s, done: 30s}
-    replies:
-      - {to: ["Our idempotency key covers it.", "We already checked the key."], say: "That protects you from the store's retries. What protects the carrier from yours?"}
-      - {to: ["We delete the key, so that the client can retry.", "Roll back and return an error."], say: "The carrier finishes the first purchase anyway. What does the retry do?"}
     missed: "{result} How does the carrier recognize your second attempt?"
     strong: Commit the label as “pending”, and respond. A worker buys the postage, and sends the label's ID as the reference on every attempt.
   - id: growth

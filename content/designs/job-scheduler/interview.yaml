@@ -204,10 +204,6 @@ deepDives:
     ask: For 20 seconds, 15% of calls land on a frozen server. They go silent for 15 seconds on average, and then finish their job. Other servers are fine, and runs of both kinds still have 10 seconds. What happens?
     predict: [{measure: freshness, ask: "How long do the slowest runs take?", unit: s, within: 2x}, {measure: twice, ask: "Averaged over 40 seconds, how many runs a second take effect twice?", unit: /s, within: 3x}]
     event: {component: owners, set: {slower: 50}, share: 0.15, lasts: 20s}
-    replies:
-      - {to: ["We time out and retry.", "Give the job to another worker."], say: "Then the first server wakes up and finishes. What stops the job from taking effect twice?"}
-      - {to: ["We take a lock on the job.", "Only the lease holder runs it."], say: "The frozen server doesn't know that its lease has expired. Who stops it?"}
-      - {to: ["We wait until it answers.", "Use a long timeout."], say: "The run has to finish within 10 seconds. And how would you know if that server were dead?"}
     missed: "{result} You can't tell a dead server from a slow one. How long do you wait, how often do you try, and what makes another attempt safe?"
     strong: Stop waiting after about 3 seconds, and try again on another server. Every attempt carries the run's ID as its idempotency key, so a server that wakes up later changes nothing.
   - id: midnight
@@ -215,9 +211,6 @@ deepDives:
     ask: It's midnight, and {midnight} flexible runs are due in the same second. What happens to an urgent run that's due a second later?
     predict: [{measure: freshness, ask: "How long until it's finished?", unit: s, within: 2x}]
     event: {component: nightly, add: midnight, of: flexible, bulk: true}
-    replies:
-      - {to: ["Add more workers.", "Autoscale the workers."], say: "How many would clear that in 10 seconds? Could your database and the owners take it?"}
-      - {to: ["We add jitter.", "Spread the jobs over an hour."], say: "That works. Show me the part that holds them back, and lets urgent runs pass."}
     missed: "{result} Which runs can wait? Send them to workers of their own, which set their pace."
     strong: Give flexible runs their own queue and workers, and spread their start times over the hour. Urgent runs never wait behind them, and the database sees a steady rate.
   - id: growth

@@ -194,9 +194,6 @@ deepDives:
     ask: A cup final starts, and 80% of all history loads ask for the latest comments of that one video. What happens?
     predict: [{measure: errors, ask: "How many requests fail?", unit: "%", within: 10 points}, {measure: latency, ask: "What's the p99 now?", unit: ms, within: 2x}]
     event: {component: recent, set: {servers: 1}, share: 0.8}
-    replies:
-      - {to: ["Add more shards.", "Add more cache nodes."], say: "It's one key. How many of those machines have it?"}
-      - {to: ["It's in Redis.", "The cache handles it."], say: "On which machine, and how many reads can that one take?"}
     missed: "{result} They all want the same page, and it may be a second old. Where else could you keep it?"
     strong: Keep the latest page in each API server's memory for a second, or in a CDN. The shared cache then gets one read a second from each server.
   - id: goal
@@ -204,9 +201,6 @@ deepDives:
     ask: Somebody scores, and {crowd} more comments arrive in 5 seconds. We keep measuring for another 10 seconds. What happens?
     predict: [{measure: errors, ask: "How many requests fail?", unit: "%", within: 10 points}, {measure: latency, ask: "What's the p99 now?", unit: ms, within: 2x}]
     event: {component: api, add: crowd, of: comment, lasts: 5s, done: 10s}
-    replies:
-      - {to: ["We autoscale.", "Add servers when it happens."], say: "The cheering is over before they start. What takes the first 5 seconds?"}
-      - {to: ["We sample the comments.", "Show only some comments."], say: "That helps with showing them. Don't you still have to save them all?"}
     missed: "{result} Which parts have to take the whole burst, and which could catch up later?"
     strong: Size the API for the burst. Either give the database the same room, or confirm from a durable log, and let a limited number of writers drain it.
   - id: growth

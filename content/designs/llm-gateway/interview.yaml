@@ -208,10 +208,6 @@ deepDives:
     ask: After a driver update on every GPU server, 3% of calls get stuck before their first token. Each holds its slot for 30 seconds on average, even if you hang up. What happens?
     predict: [{measure: errors, ask: "How many requests fail?", unit: "%", within: 5 points}, {measure: latency, ask: "What's the p99 now?", unit: s, within: 2x}]
     event: {component: model, set: {slower: 15}, share: 0.03}
-    replies:
-      - {to: ["We time out and retry.", "Use a short timeout."], say: "After how long? Some healthy answers take 9 seconds. And who frees the stuck call's slot?"}
-      - {to: ["We fall back to another provider.", "Use a third-party API."], say: "Our contracts don't allow that. What can you do with our own GPUs?"}
-      - {to: ["It's only 3%.", "Most requests are fine."], say: "Each one holds a slot 15 times as long. How many more slots is that?"}
     missed: "{result} When do you give up on a call and retry it, and how many slots do the stuck ones take? Here, a timeout covers the whole answer."
     strong: Give up on a silent call and retry it on another server, without cutting off answers that are only long. Stuck calls add 42% to the slots in use, so keep that much spare capacity.
   - id: big-batch
@@ -219,10 +215,6 @@ deepDives:
     ask: One customer submits {upload} batch prompts at once. What happens to everyone's chats?
     predict: [{measure: errors, ask: "How many requests fail?", unit: "%", within: 10 points}, {measure: latency, ask: "What's the p99 now?", unit: s, within: 2x}]
     event: {component: workers, add: upload, of: batch, bulk: true}
-    replies:
-      - {to: ["Add more workers.", "Autoscale the workers."], say: "Each new worker takes four more GPU slots. Who was using those?"}
-      - {to: ["We put the batch in a queue."], say: "How fast does that queue drain, and onto whose GPUs?"}
-      - {to: ["Autoscale the GPUs.", "Add more GPUs."], say: "A new server needs minutes to load the model. What happens to chats until then?"}
     missed: "{result} Each worker machine keeps 4 prompts in progress. How many slots does that leave for chats?"
     strong: Queue the batch, and cap its prompts in progress below the slots that chats leave free. Separate GPUs work too, but neither side can use the other's idle ones.
   - id: growth

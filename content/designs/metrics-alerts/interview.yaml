@@ -216,9 +216,6 @@ deepDives:
     ask: The disk cluster hangs, and every database and object store hangs with it. Reports keep coming. What still works?
     predict: [{measure: errors, ask: "How many requests fail?", unit: "%", within: 10 points}]
     event: {component: history, also: storage or index, set: {servers: 0}}
-    replies:
-      - {to: ["We buffer the samples in a queue.", "Kafka holds the samples."], say: "That saves the samples. Where do the rules read them?"}
-      - {to: ["We fail over to a replica.", "The database is replicated."], say: "The replica uses the same disks. What do you have that doesn't?"}
     missed: "{result} Which of reports, rule checks and graphs wait for storage? A graph may go without it after a timeout."
     strong: Put reports in a queue, and give it two independent readers. One keeps the last hour in memory for rules and graphs, and the other writes history. Graphs stop waiting for history, and say that it's missing.
   - id: everyone-looks
@@ -226,9 +223,6 @@ deepDives:
     ask: Our site goes down. People open {panels} more graphs, and each refreshes every 5 seconds. What happens to the monitoring?
     predict: [{measure: errors, ask: "How many requests fail?", unit: "%", within: 10 points}, {measure: latency, ask: "What's the p99 now?", unit: ms, within: 2x}]
     event: {component: queries, add: panels, of: graph}
-    replies:
-      - {to: ["We rate limit the dashboards.", "Shed the queries."], say: "That protects the alerts, but these people are fixing the outage. How many different queries are they sending?"}
-      - {to: ["We autoscale.", "Add read replicas."], say: "The crowd arrives within a minute. How long does a new replica take to load its data?"}
     missed: "{result} How many of those queries reach storage, and can the service in front of it keep up?"
     strong: Cache query results for a few seconds, since everyone asks the same questions, and size the query service for the crowd. Check rules on machines of their own.
   - id: growth

@@ -203,9 +203,6 @@ deepDives:
     ask: A concert ends, and we get {crowd} extra searches every five seconds. For this run, assume that they spread evenly over your machines. What happens?
     predict: [{measure: errors, ask: "How many requests fail?", unit: "%", within: 10 points}, {measure: latency, ask: "What's the p99 now?", unit: ms, within: 2x}]
     event: {component: grid, add: crowd, of: search}
-    replies:
-      - {to: ["We autoscale.", "Add servers when the load rises."], say: "The crowd is there within seconds. What happens until the new servers are up?"}
-      - {to: ["We queue the searches.", "Rate limit the searches."], say: "Each one is a person waiting for a ride. How different are their answers?"}
     missed: "{result} How many searches a second is that, and which parts do they all pass through?"
     strong: Size the search servers for the crowd, and let them reuse a cell's drivers for a second, or give the store enough replicas. Take in positions on separate servers.
   - id: disks-stall
@@ -213,9 +210,6 @@ deepDives:
     ask: The disks stall, so every database and object store hangs. Indexes, caches and queues keep working. Can riders still find drivers?
     predict: [{measure: errors, ask: "How many requests fail?", unit: "%", within: 10 points}, {measure: latency, ask: "What's the p99 now?", unit: ms, within: 2x}]
     event: {component: archive, also: database, set: {servers: 0}}
-    replies:
-      - {to: ["We fail over to a replica.", "Use a standby database."], say: "It's on the same disks. Why does a position need a disk at all?"}
-      - {to: ["The phones retry.", "We retry the write."], say: "By then, the driver has moved. Which position do you want?"}
     missed: "{result} Which requests wait for a write or read that they don't need?"
     strong: Keep the latest positions only in memory, and archive them in the background. Neither an update nor a search waits for a disk.
   - id: growth

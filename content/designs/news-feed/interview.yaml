@@ -286,10 +286,6 @@ deepDives:
     ask: The cache dies. What happens?
     predict: [{measure: errors, ask: "How many requests fail?", unit: "%", within: 10 points}, {measure: latency, ask: "What's the p99 now?", unit: ms, within: 2x}]
     event: {component: timelines, set: {hits: 0, errors: 1}}
-    replies:
-      - {to: ["We fail over to a standby cache.", "There's a second cache on standby."], say: "The same bad config took the standby down. Now what?"}
-      - {to: ["Add read replicas.", "I'd give the database more replicas."], say: "How many connections does that take, now that every feed needs one?"}
-      - {to: ["We serve stale feeds.", "We show an older feed."], say: "Where do you read them from?"}
     missed: "{result} What's the smallest change that fixes it?"
     strong: The feeds that the cache used to answer have to come from the database. Compare that load with what the database can handle, then add replicas or keep timelines in a second store.
   - id: celebrity
@@ -297,9 +293,6 @@ deepDives:
     ask: Someone with {largest} followers posts. What happens?
     predict: [{measure: freshness, ask: "How long do other people's posts take to show up?", unit: s, within: 2x}]
     event: {component: fanout, add: largest / 200, of: post, unless: celebrities}
-    replies:
-      - {to: ["Add more workers.", "Autoscale the workers."], say: "How many do you need to finish in 5 seconds? What do they do the rest of the day?"}
-      - {to: ["Use a separate queue for celebrities."], say: "That protects everyone else. When do the celebrity's followers see the post?"}
     missed: Everyone else's posts were {freshness} late. Which posts shouldn't go through that queue? If feeds fetch those themselves, draw the part that keeps them.
     strong: Push posts from ordinary accounts. Store a celebrity's post once, keep it in every feed server's memory, and merge it in when someone loads a feed. To draw that, add an in-process cache for those posts, and have the feed service read both it and the timeline on every request.
   - id: growth

@@ -217,9 +217,6 @@ deepDives:
     ask: A campaign adds {audience} promotions at once. Workers take jobs in the order they arrive. What happens to a login code?
     predict: [{measure: freshness, ask: "How long does an alert wait?", unit: s, within: 2x}]
     event: {component: bulk-senders, add: audience, of: promotion, bulk: true}
-    replies:
-      - {to: ["Each channel has its own queue.", "One queue per channel."], say: "The campaign and the code are both emails. Which goes first?"}
-      - {to: ["Add more workers.", "Autoscale the senders."], say: "How many does it take to finish in 5 seconds, and will the provider let you?"}
     missed: "{result} Which messages have an hour to spare?"
     strong: Give alerts their own queues and senders, and reserve part of each provider's rate limit for them. Release a campaign at the rate that's left.
   - id: provider-hangs
@@ -227,9 +224,6 @@ deepDives:
     ask: Our calls to the providers hang for several minutes. What do the services that call us notice?
     predict: [{measure: errors, ask: "How many requests fail?", unit: "%", within: 10 points}, {measure: latency, ask: "What's the p99 now?", unit: ms, within: 2x}]
     event: {component: providers, set: {servers: 0}}
-    replies:
-      - {to: ["We switch to another provider.", "Fail over to a backup provider."], say: "That can work for email and SMS. Who else can push to an iPhone?"}
-      - {to: ["We retry.", "Retry with exponential backoff."], say: "Who waits in the meantime, and when do you stop?"}
     missed: "{result} What has to happen before you can tell a caller that you've accepted a message?"
     strong: Save the notification, return 202, and send it from a queue. Use timeouts, backoff and a circuit breaker for each provider, and mark expired codes instead of sending them.
   - id: growth

@@ -198,9 +198,6 @@ deepDives:
     ask: For eight seconds, the card provider takes 3 seconds per call instead of 200 ms. We keep measuring for 25 seconds after it recovers. What happens to the orders in between?
     predict: [{measure: errors, ask: "What share of all requests fails?", unit: "%", within: 5 points}, {measure: freshness, ask: "How long do the slowest 1% of orders take?", unit: s, within: 2x}]
     event: {component: provider, set: {slower: 15}, lasts: 8s, done: 25s}
-    replies:
-      - {to: ["We time out and release the stock.", "We roll the order back."], say: "Then the charge goes through after all. What has the customer paid for?"}
-      - {to: ["Use a circuit breaker.", "Fail fast."], say: "That protects our servers, but turns customers away. Could we take their orders anyway?"}
     missed: "{result} Which steps does the customer really have to wait for?"
     strong: Save the order, respond, and let workers run the remaining steps. The stock stays reserved while they retry the payment with the same idempotency key.
   - id: launch
@@ -208,9 +205,6 @@ deepDives:
     ask: At noon, {rush} launch orders arrive at once, and we have stock for nearly all of them. Workers take jobs in the order they arrive. What happens to ordinary orders?
     predict: [{measure: freshness, ask: "How long does an ordinary order wait for its decision?", unit: s, within: 2x}]
     event: {component: launch-saga, add: rush, of: launch, bulk: true}
-    replies:
-      - {to: ["Add more workers.", "Autoscale."], say: "All of them update the same row of stock. How much faster does that get?"}
-      - {to: ["Keep a counter in Redis.", "Reject orders once it's sold out."], say: "That helps when stock is scarce. Today nearly every order is good. Where do they wait?"}
     missed: "{result} Give launch orders workers of their own, all the way to the payment."
     strong: Send launch orders to their own queue and workers. They're decided in turn, at a pace that inventory can take, and ordinary orders never wait behind them.
   - id: growth

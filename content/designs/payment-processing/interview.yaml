@@ -214,10 +214,6 @@ deepDives:
     ask: For ten seconds, the provider takes 4 seconds per charge instead of 250 ms. Then it recovers, and we measure for another 30. What happens?
     predict: [{measure: errors, ask: "How many of all those requests fail?", unit: "%", within: 5 points}, {measure: twice, ask: "How many customers a second are charged twice, on average?", unit: /s, within: 3x}]
     event: {component: provider, set: {slower: 16}, lasts: 10s, done: 30s}
-    replies:
-      - {to: ["We time out and retry.", "Retry with backoff."], say: "The first call was only slow, and it goes through. What stops the second one from charging the card again?"}
-      - {to: ["We fail over to a second provider.", "Use a backup provider."], say: "The first one may still charge the card. Has the second one ever seen your idempotency key?"}
-      - {to: ["We tell the customer that it failed.", "Return an error."], say: "They pay again, and then your first call goes through. Now what?"}
     missed: "{result} After a timeout, what do you know about the charge?"
     strong: Save the payment, answer “processing”, and let workers wait for the provider. They retry with the same idempotency key, and never send an unclear charge to another provider.
   - id: billing-run
@@ -225,9 +221,6 @@ deepDives:
     ask: It's the first of the month, and one merchant sends {renewals} renewals at once. What happens to everyone else's checkouts?
     predict: [{measure: freshness, ask: "How long does a checkout wait for its result?", unit: s, within: 2x}]
     event: {component: workers, add: renewals, of: pay}
-    replies:
-      - {to: ["Add more workers.", "Autoscale the workers."], say: "How many do you need to finish in 5 seconds? What do they do for the rest of the month?"}
-      - {to: ["Rate limit that merchant.", "Reject the batch."], say: "They're a good customer, and those payments can wait. Where do you keep them?"}
     missed: "{result} Which payments can wait? Give their 0.5% share an arrow to workers of their own."
     strong: Renewals can wait and checkouts can't, so they get separate queues and workers. The batch then drains at its own pace.
   - id: growth

@@ -195,9 +195,6 @@ deepDives:
     ask: During a release, every model server stops answering for 6 seconds. What do hosts see?
     predict: [{measure: errors, ask: "What share of all requests fails?", unit: "%", within: 5 points}, {measure: freshness, ask: "How late are the slowest changes repriced?", unit: s, within: 2x}]
     event: {component: model, set: {servers: 0}, lasts: 6s, done: 30s}
-    replies:
-      - {to: ["We cache the model's answers.", "The cache covers it."], say: "A host opens a listing that isn't cached. What do they get?"}
-      - {to: ["We fall back to a default price.", "Use the base price."], say: "Some hosts apply suggestions automatically. What happens to their New Year's Eve?"}
     missed: "{result} Does a view need the model at all?"
     strong: Price listings in the background, and save the results. Views read the last good suggestions, and repricing waits in a queue until the model is back.
   - id: festival
@@ -205,9 +202,6 @@ deepDives:
     ask: Somebody announces a festival, and {region} listings need a refresh at once. A host in another country changes a setting right then. How long do they wait?
     predict: [{measure: freshness, ask: "How long until their suggestions follow?", unit: s, within: 2x}]
     event: {component: nightly, add: region, of: refresh, bulk: true}
-    replies:
-      - {to: ["The nightly run picks it up.", "Wait for the next batch."], say: "Fans are booking right now, at yesterday's prices. What's left by tomorrow?"}
-      - {to: ["Add more workers.", "Autoscale the workers."], say: "They all call the same model servers. How much can those take?"}
     missed: "{result} Do single changes have workers of their own?"
     strong: Keep single changes apart from bulk work, with their own queue and workers. In the bulk queue, the festival's listings go ahead of the routine refresh.
   - id: growth

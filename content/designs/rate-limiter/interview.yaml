@@ -249,10 +249,6 @@ deepDives:
     ask: The store with all the counters hangs. What happens to our customers' calls?
     predict: [{measure: errors, ask: "How many decisions fail?", unit: "%", within: 10 points}, {measure: latency, ask: "What's the p99 now?", unit: ms, within: 2x}]
     event: {component: counts, set: {servers: 0}}
-    replies:
-      - {to: ["We let everything through.", "We fail open."], say: "After how long?"}
-      - {to: ["We reject everything.", "We fail closed."], say: "So our whole API is down because we can't count?"}
-      - {to: ["We fail over to a replica.", "The store is replicated."], say: "That takes 30 seconds. What happens until then?"}
     missed: "{result} What's worse, too many calls or none?"
     strong: Wait 5 ms for the counter, then fail open and let the call through. Each server can also count locally for a while, against its share of the limit.
   - id: unknown-keys
@@ -260,11 +256,6 @@ deepDives:
     ask: An attacker sends a new, made-up API key with every call. What do our real customers notice?
     predict: [{measure: errors, ask: "How many decisions fail?", unit: "%", within: 10 points}, {measure: latency, ask: "What's the p99 now?", unit: ms, within: 2x}]
     event: {component: plans, also: cache, set: {hits: 0}}
-    replies:
-      - {to: ["Add more replicas.", "We scale the database."], say: "The attacker sends more keys. Who runs out of money first?"}
-      - {to: ["We cache that the key doesn't exist.", "Negative caching."], say: "They never use the same key twice. Does it help?"}
-      - {to: ["We keep all valid keys in memory on each server.", "Reject any unknown key from a copy in memory, without a database call.", "Check a Bloom filter of valid keys."], say: "How does a new customer's key get there? Show me in your drawing."}
-      - {to: ["Block their IP address."], say: "They have thousands. What else?"}
     missed: "{result} How could you recognize a made-up key without asking the database?"
     strong: All the plans fit in memory. Keep a copy on each server, update it in the background, and reject unknown keys right away.
   - id: growth

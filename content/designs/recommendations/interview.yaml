@@ -199,10 +199,6 @@ deepDives:
     ask: After a bad release, every model server accepts calls and never answers. What do members see?
     predict: [{measure: errors, ask: "How many requests fail?", unit: "%", within: 10 points}, {measure: latency, ask: "What's the p99 now?", unit: ms, within: 2x}]
     event: {component: ranker, set: {servers: 0}}
-    replies:
-      - {to: ["We retry on another server.", "Time out and retry."], say: "They all run the same release. What do you show when the retry hangs, too?"}
-      - {to: ["We roll back."], say: "That takes ten minutes. What's on the page until then?"}
-      - {to: ["We catch the error and show popular jobs."], say: "There's no error, only silence. When do you decide?"}
     missed: "{result} You already have candidates before you call the model. How long do you wait for it, and what do you return then?"
     strong: Give the model a timeout that fits in the page's 400 ms, and then return the candidates in their own order. A circuit breaker saves the wait, and an alert on the share of unranked pages tells you that it's happening.
   - id: dead-cache
@@ -210,9 +206,6 @@ deepDives:
     ask: Your whole cache cluster dies on Monday morning, and every lookup goes to whatever is behind it. What happens?
     predict: [{measure: errors, ask: "How many requests fail?", unit: "%", within: 10 points}, {measure: latency, ask: "What's the p99 now?", unit: ms, within: 2x}]
     event: {component: features, set: {hits: 0, errors: 1}}
-    replies:
-      - {to: ["The database takes over.", "We fall back to the feature store."], say: "It used to get one lookup in ten. Can it take all of them?"}
-      - {to: ["We skip the features.", "Use default features."], say: "After how long? And what else needs that database while it's overloaded?"}
     missed: "{result} Can the database take every lookup? If not, can a page go without it, and do clicks and candidates need it, too?"
     strong: Size the feature store for every lookup. Or limit the wait and go without features, as long as candidates and clicks don't depend on the overloaded store.
   - id: growth

@@ -301,9 +301,6 @@ deepDives:
     ask: A concert ends, and {crowd} people order a ride at once. What does the rest of the city notice?
     predict: [{measure: errors, ask: "How many requests fail?", unit: "%", within: 10 points}, {measure: latency, ask: "What's the p99 now?", unit: ms, within: 2x}]
     event: {component: matching, add: crowd, of: order}
-    replies:
-      - {to: ["Add more workers.", "Autoscale the workers."], say: "They all want the same few drivers. What does that do to your database?"}
-      - {to: ["We put the orders in a queue."], say: "Good. Now they all compete for the same drivers, in the same database. Who else uses it?"}
     missed: "{result} What do these orders share with everyone else?"
     strong: Keep positions in memory, separate from rides. Queue the crowd's orders, and match them at a pace that the ride database can take, so that nobody else has to wait for it.
   - id: maps-hang
@@ -311,9 +308,6 @@ deepDives:
     ask: The map service that calculates arrival times hangs. What do riders see?
     predict: [{measure: errors, ask: "How many requests fail?", unit: "%", within: 10 points}, {measure: latency, ask: "What's the p99 now?", unit: ms, within: 2x}]
     event: {component: maps, set: {servers: 0}}
-    replies:
-      - {to: ["Use a second map service.", "We switch to another provider."], say: "Fine. How long do you wait before you switch?"}
-      - {to: ["We cache the arrival times.", "We show the last known time."], say: "Cars move. What do you show a rider who just opened the app?"}
     missed: "{result} What could you show instead?"
     strong: Wait 100 ms at most, then estimate the time from the straight-line distance. With a circuit breaker, you don't even wait those 100 ms.
   - id: growth

@@ -182,9 +182,6 @@ deepDives:
     ask: At rush hour, a storm closes bridges and highways, and none of the saved routes can be used. What happens to drivers who need a new one?
     predict: [{measure: errors, ask: "How many requests fail?", unit: "%", within: 10 points}, {measure: latency, ask: "What's the p99 now?", unit: ms, within: 2x}]
     event: {component: saved, also: memory or cdn, set: {hits: 0}}
-    replies:
-      - {to: ["We only invalidate the affected routes.", "Check each route against the closures."], say: "That's right for one road. Today, nearly every route crosses a closure. Who computes the new ones?"}
-      - {to: ["We serve stale routes.", "Keep the old routes for a while."], say: "They lead to a closed bridge. What else can you do?"}
     missed: "{result} How many routes a second can your engines compute from scratch?"
     strong: Run enough engines to compute every route from scratch. Each holds the whole graph, so you only add replicas. Invalidating selectively helps with one closure, but not with a storm.
   - id: traffic-hangs
@@ -192,9 +189,6 @@ deepDives:
     ask: The traffic provider still sends notices, but every fetch hangs. What do drivers get?
     predict: [{measure: errors, ask: "How many requests fail?", unit: "%", within: 10 points}, {measure: latency, ask: "What's the p99 now?", unit: ms, within: 2x}]
     event: {component: provider, set: {servers: 0}}
-    replies:
-      - {to: ["We keep the last speeds.", "Use the cached traffic."], say: "Those are from rush hour, and now it's nine at night. How long do you trust them?"}
-      - {to: ["We retry the fetch.", "Retry with backoff."], say: "It hangs for an hour. Who's waiting for those retries?"}
     missed: "{result} Does a route or a notice have to wait for that call?"
     strong: Acknowledge each notice, fetch in the background, and load the speeds into the engines. Routes use what's there. Old speeds fade to the typical ones for that hour, and known closures stay closed.
   - id: growth

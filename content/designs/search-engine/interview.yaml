@@ -263,10 +263,6 @@ deepDives:
     ask: We improve the ranking, so every cached result is out of date. What happens when we switch?
     predict: [{measure: errors, ask: "How many requests fail?", unit: "%", within: 10 points}, {measure: latency, ask: "What's the p99 now?", unit: ms, within: 2x}]
     event: {component: results, set: {hits: 0}}
-    replies:
-      - {to: ["We keep serving the old results.", "Old results are fine for a while."], say: "The new formula fixes a legal problem. They have to go now."}
-      - {to: ["We switch at night."], say: "Good idea. But what if the cache dies in the evening?"}
-      - {to: ["We warm up the cache first."], say: "Good idea. But what if the cache dies in the evening?"}
     missed: "{result} How many searches can your index handle by itself?"
     strong: Size the index for all searches, not only for misses. Or switch a few percent of people at a time, while the cache fills up.
   - id: import
@@ -274,9 +270,6 @@ deepDives:
     ask: "A seller imports {bulk} products at once. What happens to everyone's searches?"
     predict: [{measure: errors, ask: "How many requests fail?", unit: "%", within: 10 points}, {measure: latency, ask: "What's the p99 now?", unit: ms, within: 2x}]
     event: {component: indexing, add: bulk, of: change}
-    replies:
-      - {to: ["Add more workers.", "Autoscale the workers."], say: "Then they write even faster. Who has to keep up?"}
-      - {to: ["We put the changes in a queue."], say: "And who drains that queue? How fast?"}
     missed: "{result} What do imports and searches share?"
     strong: Build new index segments on other machines. The search servers only load finished files, so an import costs them next to nothing.
   - id: growth

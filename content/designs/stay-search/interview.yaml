@@ -235,9 +235,6 @@ deepDives:
     ask: A vendor resends {batch} calendars at once. A moment later, a guest books a cabin. How long does that cabin stay in the results?
     predict: [{measure: freshness, ask: "How long does a booking take to reach search?", unit: s, within: 2x}]
     event: {component: importers, add: batch, of: import, bulk: true}
-    replies:
-      - {to: ["Add more workers.", "Autoscale the indexers."], say: "They all write to the index. What else is it busy with?"}
-      - {to: ["Booking checks again anyway.", "Stale results are fine."], say: "That prevents a double booking. How many guests pick a place that's gone in the meantime?"}
     missed: "{result} Which changes can wait? Give them workers of their own, and no more than the index can keep up with."
     strong: Imports get their own queue and a few workers, which limits how fast they write to the index. Bookings and edits take a separate path, so they never wait behind a batch.
   - id: flush
@@ -245,9 +242,6 @@ deepDives:
     ask: A city bans some listings, and we drop every cached result on the busiest evening. What do guests see?
     predict: [{measure: errors, ask: "How many requests fail?", unit: "%", within: 10 points}, {measure: latency, ask: "What's the p99 now?", unit: ms, within: 2x}]
     event: {component: results, also: memory or cdn, set: {hits: 0}}
-    replies:
-      - {to: ["We warm up the cache first.", "Precompute popular searches."], say: "For which areas, dates and party sizes? And who computes those results?"}
-      - {to: ["We coalesce identical requests.", "Use single flight."], say: "How many guests ask for the same area and dates within the same 20 ms?"}
     missed: "{result} How many searches a second can the index handle by itself?"
     strong: Give the index enough replicas for every search, plus the updates. Areas and dates make too many combinations to warm up. Leaving the cache out is fine, too.
   - id: growth

@@ -209,9 +209,6 @@ deepDives:
     ask: A game ends, and {crowd} people open the app within five seconds. Each one sends a demand event. What happens to quotes, and how soon have you counted the crowd?
     predict: [{measure: errors, ask: "How many requests fail?", unit: "%", within: 10 points}, {measure: freshness, ask: "How long until an event is counted?", unit: s, within: 2x}]
     event: {component: counters, add: crowd, of: event, lasts: 5s, done: 30s}
-    replies:
-      - {to: ["We autoscale.", "Add servers when the load rises."], say: "It's over in five seconds. How long does a server take to start?"}
-      - {to: ["We drop the extra events.", "Rate limit the events."], say: "Those events are the demand. What price do you get without them?"}
     missed: "{result} Where can events wait for a few seconds, and how fast can you count them?"
     strong: Queue the events, and let workers count them by zone, fast enough to clear a crowd in 30 seconds. Quotes only read finished multipliers, so they don't wait for any of it.
   - id: model-hangs
@@ -219,9 +216,6 @@ deepDives:
     ask: After a bad release, every model server accepts calls and never answers. What price do riders see?
     predict: [{measure: errors, ask: "How many requests fail?", unit: "%", within: 10 points}, {measure: latency, ask: "What's the p99 now?", unit: ms, within: 2x}]
     event: {component: model, set: {servers: 0}}
-    replies:
-      - {to: ["We cache the multipliers.", "The cache covers it."], say: "An entry expires. What does the next quote in that zone do?"}
-      - {to: ["We retry.", "Fail over to another model server."], say: "They all run the same release. What do you show in the meantime?"}
     missed: "{result} Which requests wait for the model, and do they have to?"
     strong: Run the model in the background, and store each multiplier with its time. Quotes use the last one for five minutes, and then the base fare. No request waits for the model.
   - id: growth

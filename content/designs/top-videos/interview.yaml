@@ -202,9 +202,6 @@ deepDives:
     ask: The minute ends, and every cache that loads lists on a miss starts missing at once. A cache that only your workers fill keeps its lists. What happens?
     predict: [{measure: errors, ask: "How many requests fail?", unit: "%", within: 10 points}, {measure: latency, ask: "What's the p99 now?", unit: ms, within: 2x}]
     event: {component: lists, also: memory or cdn, set: {hits: 0}}
-    replies:
-      - {to: ["Use a longer TTL.", "Cache the lists for longer."], say: "Then the lists are older. What happens when they do expire?"}
-      - {to: ["Coalesce the requests.", "Only one request recomputes it."], say: "That protects the database. What do the others get while they wait?"}
     missed: "{result} There are only four lists. Who could prepare them before anybody asks?"
     strong: Compute the lists in the background, and overwrite them in the cache. Readers get the previous list until then, and never start a query over the counts.
   - id: restart
@@ -212,9 +209,6 @@ deepDives:
     ask: All your workers stop for 6 seconds to restore a checkpoint, at peak. They then have 18 seconds to catch up. What happens?
     predict: [{measure: errors, ask: "How many requests fail?", unit: "%", within: 10 points}, {measure: freshness, ask: "How late are the slowest views counted?", unit: s, within: 2x}]
     event: {component: counters, set: {servers: 0}, lasts: 6s, done: 18s}
-    replies:
-      - {to: ["Kafka buffers the views.", "We replay the stream."], say: "New views keep arriving. How fast does the backlog shrink?"}
-      - {to: ["We skip the backlog.", "Start from the newest view."], say: "Are the counts still exact?"}
     missed: "{result} Do readers wait for the workers? How much spare capacity do the workers and their stores have?"
     strong: Keep serving the last lists, and resume from the checkpoint's offsets. Clearing 6 seconds of backlog in 18 takes a third more capacity than the peak, in the workers and in their stores.
   - id: growth

@@ -189,9 +189,6 @@ deepDives:
     ask: For 8 seconds, the screening vendor takes 3.6 seconds per call instead of 120 ms. What happens to the transfers in that time?
     predict: [{measure: errors, ask: "What share of all requests fails?", unit: "%", within: 5 points}, {measure: freshness, ask: "How late are the slowest transfers broadcast?", unit: s, within: 2x}]
     event: {component: screening, set: {slower: 30}, lasts: 8s, done: 30s}
-    replies:
-      - {to: ["We send it and screen it later.", "Fail open."], say: "The recipient turns out to be sanctioned. How do you get the coins back?"}
-      - {to: ["We reject the transfer.", "Return an error."], say: "That's safe, but nearly all of those transfers are fine. Could they wait instead?"}
     missed: "{result} Does the customer have to wait for the vendor?"
     strong: Reserve the coins, and respond with “checking”. A worker retries the screening, and nothing gets a nonce or a signature until it passes.
   - id: fee-spike
@@ -199,9 +196,6 @@ deepDives:
     ask: Network fees jump, and {stuck} of our transactions need a replacement at once. What happens to other customers' new transfers?
     predict: [{measure: freshness, ask: "How long does a new transfer wait to be broadcast?", unit: s, within: 2x}]
     event: {component: bumpers, add: stuck, of: bump, bulk: true}
-    replies:
-      - {to: ["Add more workers.", "Autoscale the workers."], say: "They all use the same signer. How much of it should replacements get?"}
-      - {to: ["We send them again as new transactions.", "Use a new nonce."], say: "Fees drop, and the old ones go through, too. How often is each recipient paid?"}
     missed: "{result} Do replacements have workers of their own?"
     strong: Give replacements their own queue and a few workers, so that they only get a share of the signer. Each keeps its nonce, and stays under the customer's maximum fee.
   - id: growth

@@ -201,9 +201,6 @@ deepDives:
     ask: For 8 seconds, Cards takes 3 seconds per call instead of 150 ms. Every call still goes through. What happens to the transfers?
     predict: [{measure: errors, ask: "What share of all requests fails?", unit: "%", within: 5 points}, {measure: twice, ask: "How many cards a second are loaded twice, on average?", unit: /s, within: 3x}]
     event: {component: cards, set: {slower: 20}, lasts: 8s, done: 30s}
-    replies:
-      - {to: ["We time out and refund the account.", "Run the compensation."], say: "Cards finishes the load a second later. Who paid for it?"}
-      - {to: ["Use two-phase commit.", "Lock the account until it's done."], say: "Cards can't take part. And what happens to purchases while you hold that lock?"}
     missed: "{result} Does the customer have to wait for Cards?"
     strong: Save the transfer, respond with “pending”, and keep the money on hold. A worker repeats the load with the same key until Cards says yes or no.
   - id: payday
@@ -211,9 +208,6 @@ deepDives:
     ask: It's payday, and {payday} scheduled transfers come due at once. What happens to a customer who starts a transfer right then?
     predict: [{measure: freshness, ask: "How long does that transfer take?", unit: s, within: 2x}]
     event: {component: batch-saga, add: payday, of: scheduled, bulk: true}
-    replies:
-      - {to: ["Add more workers.", "Autoscale the workers."], say: "They all call Accounts. How much can it take before purchases suffer?"}
-      - {to: ["The queue absorbs it.", "We have Kafka."], say: "It does. Where in that queue is the customer?"}
     missed: "{result} Do scheduled transfers have workers of their own?"
     strong: Give scheduled transfers their own queue and a few workers, whose number limits the load on the three services.
   - id: growth

@@ -301,10 +301,6 @@ deepDives:
     ask: The cache dies. What happens to the redirects?
     predict: [{measure: errors, ask: "How many requests fail?", unit: "%", within: 10 points}, {measure: latency, ask: "What's the p99 now?", unit: ms, within: 2x}]
     event: {component: cache, set: {hits: 0, errors: 1}}
-    replies:
-      - {to: ["We fail over to a standby cache.", "There's a second cache on standby."], say: "The standby starts empty. Now what?"}
-      - {to: ["Add read replicas.", "I'd give the database more replicas."], say: "How many connections does that take, now that nearly every click needs one?"}
-      - {to: ["We restart the cache.", "We bring it back up."], say: "That takes two minutes, and then it's empty. What happens until it's warm?"}
     missed: "{result} What's the smallest change that fixes it?"
     strong: Nearly every click now reaches the database. Multiply clicks per second by the time a lookup takes, and you know how many connections you need.
   - id: hot-link
@@ -312,9 +308,6 @@ deepDives:
     ask: One link goes viral and gets half of all clicks. It lives on a single machine of your cache, or of your database if you have no cache. What happens?
     predict: [{measure: latency, ask: "What's the p99 now?", unit: ms, within: 2x}]
     event: {component: cache, set: {servers: 1}, share: 0.5}
-    replies:
-      - {to: ["Add more cache servers.", "We scale out the cache."], say: "That one link still lives on a single server. Does it help?"}
-      - {to: ["Put it in a CDN.", "Browsers can cache the redirect."], say: "Then how do you count the clicks?"}
     missed: "{result} How do you keep one link off that machine?"
     strong: Keep the most popular links in every web server's memory for a few seconds. Then a viral link hardly reaches that machine.
   - id: growth

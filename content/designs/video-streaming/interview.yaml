@@ -272,10 +272,6 @@ deepDives:
     ask: It's 8 p.m. A bad update empties all caches near the viewers. What happens?
     predict: [{measure: errors, ask: "How many requests fail?", unit: "%", within: 10 points}, {measure: latency, ask: "What's the p99 now?", unit: ms, within: 2x}]
     event: {component: edge, set: {hits: 0}}
-    replies:
-      - {to: ["The caches fill up again.", "They warm up quickly."], say: "From where? Everyone asks for different segments at once."}
-      - {to: ["Use a second CDN.", "We switch to another CDN."], say: "It hasn't seen our videos either. Where does it get them?"}
-      - {to: ["Viewers get a lower quality."], say: "Smaller segments, but just as many. Does that reduce the load on storage?"}
     missed: "{result} What could you put between the viewers and storage?"
     strong: Put an origin shield, one more cache layer, in front of storage. All edges share it, so each popular segment is read from storage only once.
   - id: database-hangs
@@ -283,9 +279,6 @@ deepDives:
     ask: The database hangs in the middle of the film. What do viewers notice?
     predict: [{measure: errors, ask: "How many requests fail?", unit: "%", within: 10 points}, {measure: latency, ask: "What's the p99 now?", unit: ms, within: 2x}]
     event: {component: database, set: {servers: 0}}
-    replies:
-      - {to: ["We fail over to a replica.", "The replica takes over."], say: "That takes a minute. What happens until then?"}
-      - {to: ["We retry.", "The player tries again."], say: "The database still hangs. Who waits for it?"}
     missed: "{result} What did these players need from the database?"
     strong: Confirm each position as soon as it's in a queue, and save it later. If some get lost, people go back a minute. The film doesn't stop.
   - id: growth

@@ -198,9 +198,6 @@ deepDives:
     ask: A hosting company has an outage. For ten seconds, one in five of our calls hangs, for a minute on average. We keep measuring for another 20 seconds. Draw scheduled retries as retries on the arrow, or as a fallback to other workers. What happens to those events?
     predict: [{measure: freshness, ask: "How long do the slowest 1% of events take?", unit: s, within: 2x}]
     event: {component: merchants, set: {slower: 300}, share: 0.2, lasts: 10s, done: 20s}
-    replies:
-      - {to: ["We retry.", "Retry with exponential backoff."], say: "The first call hasn't failed. It's still open. What ends it?"}
-      - {to: ["Add more workers.", "Use async I/O."], say: "Then you can wait on more calls. When does each of those events get another chance?"}
     missed: "{result} When does a call to a merchant end, and how soon is the next one?"
     strong: Send from workers, and end each attempt after 10 seconds. Try again a second later, and back off from there. The merchant may have handled the first one, so the retry carries the same event ID.
   - id: billing-run
@@ -208,9 +205,6 @@ deepDives:
     ask: A billing run adds {billing} batch events at once. Workers take jobs in the order they arrive. What happens to live events?
     predict: [{measure: freshness, ask: "How long does a live event wait?", unit: s, within: 2x}]
     event: {component: batch-senders, add: billing, of: batch, bulk: true}
-    replies:
-      - {to: ["Add more workers.", "Autoscale the senders."], say: "Those events all go to one merchant. How many requests a second can their server take?"}
-      - {to: ["Partition by merchant.", "Use more Kafka partitions."], say: "What about the other merchants in that partition?"}
     missed: "{result} Which events have an hour to spare?"
     strong: Give batch events their own queue and senders, and limit their rate per endpoint. Live events then skip ahead of them, even those for the same merchant.
   - id: growth

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -15,10 +14,8 @@ import onsite.app.platform.roundformats.InterviewScript;
 import onsite.app.platform.roundformats.RoundFormat;
 import onsite.app.platform.terminal.BadInputException;
 import onsite.catalog.snapshot.LoadedContent;
-import onsite.coach.session.TimedEvent;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Slug;
-import onsite.exercise.interview.Level;
 import onsite.exercise.text.HumanFormat;
 import onsite.interviewer.Brief;
 import onsite.interviewer.CandidateMessage;
@@ -32,29 +29,20 @@ import onsite.interviewer.Situation;
 import onsite.interviewer.Topic;
 import onsite.interviewer.Transcript;
 import onsite.interviewer.TurnLoop;
-import onsite.interviewer.Utterance;
 import onsite.interviewer.WorkCheck;
 import onsite.interviewer.WorkMessage;
 import onsite.interviewer.WorkPolicy;
 import onsite.localmodels.questions.QuestionMatcher;
-import onsite.systemdesign.DesignInterview;
-import onsite.systemdesign.DesignInterviewCatalog;
-import onsite.systemdesign.conversation.DesignPolicy;
-import onsite.systemdesign.conversation.DrawingCheck;
-import onsite.systemdesign.session.DesignEvent;
-import onsite.systemdesign.session.DesignSession;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "ask", description = "Shows what the interviewer says to clarifying questions.")
 final class AskInterviewerCommand implements Runnable {
-    private static final String DESIGN = "design:";
-
     private static final Duration LEFT = Duration.ofMinutes(45);
 
     private final CommandContext context;
 
-    @Parameters(paramLabel = "FILE", description = "Each line has a problem or design:SLUG, a tab, and a question.")
+    @Parameters(paramLabel = "FILE", description = "Each line has a problem, a tab, and a question.")
     private Path file = Path.of("");
 
     AskInterviewerCommand(CommandContext context) {
@@ -65,7 +53,6 @@ final class AskInterviewerCommand implements Runnable {
     public void run() {
         List<String> lines = read();
         LoadedContent content = context.loadContent();
-        DesignInterviewCatalog designs = DesignInterviewCatalog.read(content.root());
         InterviewScript script = Feature.formats(context.features())
                 .named("coding")
                 .flatMap(RoundFormat::script)
@@ -83,15 +70,12 @@ final class AskInterviewerCommand implements Runnable {
             }
             String name = line[0].strip();
             String typed = line[1].strip();
-            Optional<Slug> slug =
-                    Optional.of(name.replace(DESIGN, "")).filter(Slug::isSlug).map(Slug::new);
-            Optional<InterviewPolicy> policy = name.startsWith(DESIGN)
-                    ? slug.map(it -> designs.interviews().get(it)).map(design -> ask(questionMatcher, design, typed))
-                    : slug.flatMap(it -> script.brief(ExerciseId.problem(it), 1, content))
-                            .map(brief -> ask(questionMatcher, brief, typed));
+            Optional<Slug> slug = Optional.of(name).filter(Slug::isSlug).map(Slug::new);
+            Optional<InterviewPolicy> policy = slug.flatMap(it -> script.brief(ExerciseId.problem(it), 1, content))
+                    .map(brief -> ask(questionMatcher, brief, typed));
             printed.add(name + "\t" + typed);
             printed.add(policy.map(AskInterviewerCommand::reply)
-                    .orElseThrow(() -> new BadInputException(where + " names no problem or design: " + name + ".")));
+                    .orElseThrow(() -> new BadInputException(where + " names no problem: " + name + ".")));
         }
         if (!questionMatcher.hasEmbeddings()) {
             context.err().println("Matching by keywords only. For semantic matching, run ./onsite models fetch.");
@@ -117,18 +101,6 @@ final class AskInterviewerCommand implements Runnable {
                 Situation.Draft.of(new WorkCheck.Untouched()));
         WorkMessage message = WorkMessage.of(CandidateMessage.of(typed).asQuestion(), now);
         return WorkPolicy.hearing(now, ClarifyingQuestions.answers(questionMatcher, brief), message, false);
-    }
-
-    private static InterviewPolicy ask(QuestionMatcher questionMatcher, DesignInterview design, String typed) {
-        DesignSession now = beginning(design);
-        return new DesignPolicy(
-                now, LEFT, questionMatcher, () -> DrawingCheck.of(now), Utterance.of(typed, false), "ask");
-    }
-
-    /// A senior-level interview that has just begun.
-    static DesignSession beginning(DesignInterview design) {
-        return new DesignSession(
-                design, List.of(new TimedEvent<>(DesignEvent.Begin.plain(Level.SENIOR, "", ""), Instant.EPOCH)));
     }
 
     private static String reply(InterviewPolicy policy) {

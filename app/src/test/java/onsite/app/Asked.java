@@ -18,14 +18,11 @@ import onsite.exercise.InterviewerNotes.Question;
 import onsite.exercise.Slug;
 import onsite.localmodels.questions.KeywordMatcher;
 import onsite.localmodels.questions.StatementSentenceAnswers;
-import onsite.systemdesign.DesignInterviewCatalog;
-import onsite.systemdesign.HiddenRequirement;
-import onsite.systemdesign.conversation.DesignMessageMatcher;
 
 /// A question in somebody's own words, and what answers it.
 ///
 /// A line of the files has the exercise, the right answers with `|` between them, and the words. An
-/// answer is the number of a prepared question, the id of a design's fact, `constraints`, or `says`
+/// answer is the number of a prepared question, `constraints`, or `says`
 /// with words of the statement. `none` means that nothing answers it.
 ///
 /// @param right numbers of `questions`
@@ -41,11 +38,10 @@ record Asked(String exercise, String words, Map<Integer, Question> questions, Se
 
     /// Those that are about an exercise in this content.
     static List<Asked> read(LoadedContent content, List<String> files) {
-        DesignInterviewCatalog designs = DesignInterviewCatalog.read(content.root());
         return files.stream()
                 .flatMap(Asked::lines)
                 .map(line -> line.split("\t", -1))
-                .flatMap(line -> of(line, content.catalog(), designs).stream())
+                .flatMap(line -> of(line, content.catalog()).stream())
                 .toList();
     }
 
@@ -57,19 +53,8 @@ record Asked(String exercise, String words, Map<Integer, Question> questions, Se
         }
     }
 
-    private static Optional<Asked> of(String[] line, ProblemCatalog catalog, DesignInterviewCatalog designs) {
-        var slug = new Slug(line[0].replace("design:", ""));
-        if (!line[0].startsWith("design:")) {
-            return catalog.problem(slug).map(it -> of(line, ClarifyingQuestions.of(it), List.of()));
-        }
-        return Optional.ofNullable(designs.interviews().get(slug))
-                .map(design -> AskInterviewerCommand.beginning(design))
-                .map(now -> of(
-                        line,
-                        DesignMessageMatcher.questions(now, true),
-                        now.interview().facts(now.level()).stream()
-                                .map(HiddenRequirement::id)
-                                .toList()));
+    private static Optional<Asked> of(String[] line, ProblemCatalog catalog) {
+        return catalog.problem(new Slug(line[0])).map(it -> of(line, ClarifyingQuestions.of(it), List.of()));
     }
 
     private static Asked of(String[] line, Map<Integer, Question> questions, List<String> facts) {

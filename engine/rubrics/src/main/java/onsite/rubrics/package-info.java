@@ -2,7 +2,7 @@
 /// `onsite.debrief`.
 ///
 /// [TurnRequest] lets a model choose prepared facts and speak for itself, [TutorRequest] makes it a tutor, and
-/// [RouteRequest] asks how requests travel through a design. The prompts are resources.
+/// The prompts are resources.
 ///
 /// Without a model, [Prober] picks the next question from the [Rubric] for that [AnswerType], and [StoryCues] guesses
 /// what a story has covered. [Retelling] detects a story that's told again.

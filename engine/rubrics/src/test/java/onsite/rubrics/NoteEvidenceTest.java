@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -26,24 +25,5 @@ class NoteEvidenceTest {
                   {"about": "score", "value": "20", "quote": "linear time"}]}""").orElseThrow();
         assertThat(turn.heard()).containsExactly(new Turn.Heard("time", "O(n)", "linear time"));
         assertThat(turn.examined()).isFalse();
-    }
-
-    @Test
-    void aStepNeedsAQuoteOrAnArrowAndASettingNeedsAQuote() {
-        var request = new RouteRequest(
-                "",
-                Map.of("pay", ""),
-                List.of(),
-                List.of("API", "DB", "Log"),
-                List.of(new RouteRequest.Arrow("DB", "API", "")),
-                List.of(new Exchange("", "The API takes the payment.")),
-                Set.of());
-        RouteNotes notes = request.check("""
-                {"routes": {"pay": [
-                  {"from": "api", "to": "DB", "writes": ["x"], "quote": "we save it", "idempotencyKey": {"value": true, "quote": "with a key"}},
-                  {"from": "API", "to": "Log", "writes": ["x"], "quote": "we log it"},
-                  {"from": "API", "to": "Ledger", "quote": "takes the payment"}]}}""").orElseThrow();
-        assertThat(notes.routes().get("pay"))
-                .containsExactly(new RouteNotes.Step("API", "DB", false, true, false, false, "", Map.of()));
     }
 }

@@ -13,7 +13,7 @@ import onsite.systemdesign.estimates.UnitCalculator;
 /// @param when a clause to follow "when": `the cache died`
 /// @param after only ask this if the design failed another deep dive
 /// @param event the event to inject; empty if there's nothing to simulate
-/// @param replies the interviewer's replies to hand-waving answers
+/// @param replies ignored, so that older files still load
 /// @param missed the follow-up question if the design failed
 /// @param headline for the debrief if the design failed. Leave it out unless the cause is known, because a design can
 ///     fail in many ways

@@ -10,8 +10,8 @@
 ///
 /// An interview goes through these packages:
 ///
-/// - `session` replays its events, and `conversation` answers a message.
-/// - `estimates` reads the candidate's numbers.
+/// - `session` replays its events, and `interviewing` has what a model or a guided round needs to hold it.
+/// - `estimates` evaluates the candidate's calculations.
 /// - `drawing` edits the board, `imports` brings one in, and `routes` works out what it means.
 /// - `faults` simulates the design, and `grading` reports the results.
 @NullMarked

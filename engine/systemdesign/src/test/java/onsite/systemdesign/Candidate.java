@@ -1,7 +1,8 @@
 package onsite.systemdesign;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -14,29 +15,17 @@ import java.util.stream.IntStream;
 import onsite.coach.session.TimedEvent;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.Level;
-import onsite.interviewer.CandidateMessage;
-import onsite.interviewer.Evidence;
 import onsite.interviewer.Move;
 import onsite.interviewer.Reply;
-import onsite.interviewer.TurnDecision;
-import onsite.interviewer.TurnLoop;
-import onsite.interviewer.TurnResult;
-import onsite.interviewer.Utterance;
-import onsite.localmodels.models.ModelStore;
-import onsite.localmodels.questions.QuestionMatcher;
-import onsite.rubrics.Turn;
-import onsite.systemdesign.conversation.DesignMessage;
-import onsite.systemdesign.conversation.DesignPolicy;
-import onsite.systemdesign.conversation.DesignTurns;
-import onsite.systemdesign.conversation.DrawingCheck;
-import onsite.systemdesign.conversation.EstimateListener;
 import onsite.systemdesign.estimates.RequiredEstimates;
 import onsite.systemdesign.faults.CandidateDesign;
 import onsite.systemdesign.faults.DesignSimulator;
 import onsite.systemdesign.faults.SimulationOutcome;
 import onsite.systemdesign.grading.DesignMeasurement;
 import onsite.systemdesign.grading.FinalMeasurement;
+import onsite.systemdesign.interviewing.RelayedNotes;
 import onsite.systemdesign.routes.Decision;
+import onsite.systemdesign.routes.Evidence;
 import onsite.systemdesign.routes.OpenQuestion;
 import onsite.systemdesign.session.DesignEvent;
 import onsite.systemdesign.session.DesignPhase;
@@ -47,8 +36,6 @@ public final class Candidate {
     private static final Map<String, String> USUAL_SCALES = new ConcurrentHashMap<>();
 
     public static final DesignInterviewCatalog ALL = DesignInterviewCatalog.read(Path.of("../../content"));
-
-    private static final QuestionMatcher KEYWORDS = new QuestionMatcher(new ModelStore(Path.of("target/no-models")));
 
     private final DesignInterview interview;
     private final List<TimedEvent<DesignEvent>> acts = new ArrayList<>();
@@ -103,49 +90,7 @@ public final class Candidate {
     }
 
     public Candidate says(String text) {
-        return takesTurn(text, "explain", TurnLoop.Model.NONE);
-    }
-
-    /// Returns the interviewer's own words.
-    public String talks(String text) {
-        TurnResult turn = turn(text, "", TurnLoop.Model.NONE);
-        DesignEvent.of(turn, now()).forEach(this::does);
-        return turn.reply().words();
-    }
-
-    private Candidate takesTurn(String text, String as, TurnLoop.Model model) {
-        DesignEvent.of(turn(text, as, model), now()).forEach(this::does);
-        return this;
-    }
-
-    private TurnResult turn(String text, String as, TurnLoop.Model model) {
-        DesignSession session = now();
-        var policy = new DesignPolicy(
-                session,
-                Duration.ofMinutes(20),
-                KEYWORDS,
-                () -> DrawingCheck.of(session),
-                Utterance.of(text, false),
-                as);
-        return new TurnLoop(policy, model).reply();
-    }
-
-    /// Returns the reply; empty if the words have no estimate.
-    public String dictates(String text) {
-        Optional<EstimateListener.Heard> heard = new EstimateListener(now()).hear(CandidateMessage.of(text));
-        heard.ifPresent(it -> {
-            does(new DesignEvent.Talk(text, true, List.of(), it.reply(), ""));
-            it.estimates().forEach(each -> does(new DesignEvent.Observe(each)));
-            does(new DesignEvent.Accept());
-        });
-        return heard.map(it -> it.reply().words()).orElse("");
-    }
-
-    /// Says something to an interviewer whose model replies with this JSON, in which `'` stands for `"`.
-    public Candidate tells(String text, String reply) {
-        TurnLoop.Model model = request -> new TurnDecision(
-                DesignTurns.withLaterDives(request.get(), now()).check(reply.replace('\'', '"')), "tiny", "");
-        return takesTurn(text, "explain", model);
+        return does(DesignEvent.Talk.message(text, false));
     }
 
     public Candidate skips(int dives) {
@@ -155,8 +100,7 @@ public final class Candidate {
 
     public Candidate asks(String facts) {
         List<String> ids = facts.isEmpty() ? List.of() : List.of(facts.split(" "));
-        Reply reply = Reply.of(Move.ANSWER, "").withFacts(ids).withAnswer(DesignMessage.answers(now(), ids));
-        return does(new DesignEvent.Talk("?", false, List.of(), reply, ""));
+        return does(DesignEvent.Talk.unprompted(Reply.of(Move.ANSWER, "").withFacts(ids)));
     }
 
     public Candidate estimates(String id, String text) {
@@ -218,29 +162,18 @@ public final class Candidate {
         return work.counted().stream().filter(work::earns).count();
     }
 
-    /// Has a model that passed its exam take these notes on the design. In the JSON, `'` stands for `"`.
-    public Candidate isTraced(String reply) {
-        return does(new DesignEvent.Trace(
-                now().review().request().check(reply.replace('\'', '"')).orElseThrow(), Evidence.Source.NOTED));
+    /// Has a model pass this on to the simulator. In the JSON, `'` stands for `"`.
+    public Candidate isRelayed(String input) {
+        relayed(input).events().forEach(this::does);
+        return this;
     }
 
-    /// Like [#tells], with a model that has passed its exam.
-    public Candidate isHeard(String text, String notes) {
-        String reply =
-                "{'say': 'Okay.', 'help': 0, 'heard': [%s]}".formatted(notes).replace('\'', '"');
-        return takesTurn(
-                text, "", request -> new TurnDecision(request.get().check(reply).map(Turn::asExamined), "tiny", ""));
-    }
-
-    /// Like [#isHeard], with a model that wants to move on.
-    public TurnResult movesOn(String text, String notes) {
-        String reply = "{'say': 'Okay.', 'help': 0, 'moveOn': true, 'heard': [%s]}"
-                .formatted(notes)
-                .replace('\'', '"');
-        TurnResult turn = turn(
-                text, "", request -> new TurnDecision(request.get().check(reply).map(Turn::asExamined), "tiny", ""));
-        DesignEvent.of(turn, now()).forEach(this::does);
-        return turn;
+    public RelayedNotes relayed(String input) {
+        try {
+            return new RelayedNotes(now(), new JsonMapper().readTree(input.replace('\'', '"')));
+        } catch (JsonProcessingException e) {
+            throw new IllegalArgumentException(e);
+        }
     }
 
     /// Hears the design said back, answers the questions that have one of these parts, and goes on.

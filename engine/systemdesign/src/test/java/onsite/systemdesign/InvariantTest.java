@@ -49,7 +49,7 @@ class InvariantTest {
 
     private Candidate replies(String text, String model) {
         return candidate.does(new DesignEvent.Talk(
-                text, true, List.of(), Reply.of(Move.SPEAK, model).by("tiny"), ""));
+                text, true, List.of(), Reply.of(Move.SPEAK, model).by("tiny"), "", false));
     }
 
     @Test

@@ -38,6 +38,7 @@ public record DesignConversion(Journal journal, Exercises exercises) {
                 && !events.getFirst().has("observations")) {
             var _ = Database.attempt(() -> settle(id, events));
         }
+        ProposedNotes.settle(events);
         events.forEach(event -> journal.replace(event.entry(), event.json()));
     }
 

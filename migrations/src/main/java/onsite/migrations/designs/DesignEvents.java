@@ -32,7 +32,7 @@ final class DesignEvents {
 
         /// Lines are known by the positions of events, so it has to stay.
         void cancel() {
-            json.removeAll().put("type", "Dismiss").put("id", "");
+            json.removeAll().put("type", "Blank");
         }
     }
 

@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.Set;
 import onsite.exercise.interview.Level;
 import onsite.migrations.advice.Rubric;
-import onsite.rubrics.Turn.Probe;
 import onsite.systemdesign.DeepDiveQuestion;
 import onsite.systemdesign.session.DesignPhase;
 

@@ -9,8 +9,6 @@ import java.util.function.UnaryOperator;
 import onsite.interviewer.Move;
 import onsite.interviewer.Reply;
 import onsite.interviewer.Topic;
-import onsite.rubrics.Turn;
-import onsite.rubrics.Turn.Probe;
 
 /// Works out the replies that each [MatchedMessage] of one interview got.
 final class MatchedMessageReplies {
@@ -18,6 +16,8 @@ final class MatchedMessageReplies {
             "I'm not sure what you're asking. Tell me what you'd assume, and go on.";
     private static final String NO_HINT =
             "I don't give hints in this round. Pick one request, and tell me what has to happen to it.";
+    private static final String UNSPECIFIED = "I haven't specified that. What would you assume?";
+    private static final String REST_UNSPECIFIED = "If that leaves anything open, tell me what you'd assume.";
     private static final String NOTED = "Noted. Go on.";
     private static final Set<String> ASKED_FOR = Set.of("effect", "fix");
     private static final int PLAIN_PROBES_MAX = 2;
@@ -92,7 +92,7 @@ final class MatchedMessageReplies {
         if (message.hint()) {
             rest = NO_HINT;
         } else if (message.unknown() || (message.asks() && known.isEmpty())) {
-            rest = known.isEmpty() ? Turn.UNSPECIFIED : Turn.REST_UNSPECIFIED;
+            rest = known.isEmpty() ? UNSPECIFIED : REST_UNSPECIFIED;
         }
         String answer = (known + " " + rest).strip();
         Optional<Probe> next = message.asks() || !rest.isEmpty() ? Optional.empty() : modelProbe(message, then);

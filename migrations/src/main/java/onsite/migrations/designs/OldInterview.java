@@ -25,7 +25,6 @@ import onsite.systemdesign.drawing.DiagramLayout;
 import onsite.systemdesign.drawing.DiagramShapeExtractor;
 import onsite.systemdesign.estimates.Estimate;
 import onsite.systemdesign.estimates.EstimateGrader;
-import onsite.systemdesign.estimates.EstimateReading;
 import onsite.systemdesign.estimates.RequiredEstimates;
 import onsite.systemdesign.faults.CandidateDesign;
 import onsite.systemdesign.faults.DesignSimulator;
@@ -233,7 +232,7 @@ final class OldInterview {
     /// Before format 227, an estimate was a formula, in which `EB` could be an exabyte only in a huge one.
     private Map<String, String> calculations(Map<String, String> texts) {
         if (converses()) {
-            return EstimateReading.calculations(interview, texts);
+            return texts;
         }
         Map<String, String> formulas = new HashMap<>();
         for (Estimate estimate : interview.estimates()) {

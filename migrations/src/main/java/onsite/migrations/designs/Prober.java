@@ -10,7 +10,6 @@ import java.util.stream.Stream;
 import onsite.exercise.interview.Level;
 import onsite.migrations.advice.Rubric;
 import onsite.migrations.advice.Rubric.Criterion;
-import onsite.rubrics.Turn.Probe;
 
 /// Picks the interviewer's next question about an answer. It takes the rubric's prepared probes, needed criteria
 /// first. To replay an older conversation, it follows a model's claim for up to three levels.

@@ -20,7 +20,6 @@ import onsite.interviewer.Reply;
 import onsite.interviewer.Topic;
 import onsite.migrations.designs.DesignEvents.Event;
 import onsite.migrations.json.Json;
-import onsite.rubrics.Turn.Probe;
 import onsite.systemdesign.DeepDiveQuestion;
 import onsite.systemdesign.DesignInterview;
 import onsite.systemdesign.HiddenRequirement;

@@ -23,6 +23,8 @@ record DesignComparisons(DesignSession over) {
         DesignInterview interview = over.interview();
         List<Compared> all = new ArrayList<>();
 
+        // A model moves between subjects freely, so Onsite can't tell which messages belong to one.
+        boolean wasLed = over.responses().hasSpoken();
         var drawn = new DrawingAnnotations(over.drawing());
         all.add(new Compared("API", said(DesignDiscussion.API, drawn.aboutApi()), interview.api(), UNKNOWN));
         all.add(new Compared(
@@ -34,16 +36,16 @@ record DesignComparisons(DesignSession over) {
             asked.or(() -> Optional.of(dive).filter(it -> it.event().isEmpty()))
                     .ifPresent(it -> all.add(new Compared(
                             over.scale().fill(it.ask()),
-                            over.answer(it),
+                            wasLed ? "" : over.answer(it),
                             List.of(it.strong()),
-                            asked.isPresent() ? UNKNOWN : "You didn't get to this question.")));
+                            asked.isPresent() || wasLed ? UNKNOWN : "You didn't get to this question.")));
         }
         all.add(new Compared("What did you give up?", over.tradeOffs(), interview.tradeOffs(), UNKNOWN));
         all.removeIf(each -> each.strong().isEmpty());
         return all;
     }
 
-    /// The topic's field, and the messages that the interviewer  quoted for it. Labels on the drawing only
+    /// The topic's field, and the messages that an older interview noted for it. Labels on the drawing only
     /// stand in if there's nothing else.
     private String said(String topic, String drawn) {
         List<String> quotes = new ArrayList<>();

@@ -116,7 +116,7 @@ record DesignDrafts(Session<DesignEvent, DesignSession> session) {
         });
     }
 
-    /// Brings the estimates' drafts up to date after a message, which may have dictated or withdrawn some.
+    /// Brings the estimates' drafts up to date with the events.
     void followEstimates() {
         journal().inTransaction(() -> {
             DesignSession latest = session.reloaded().state();

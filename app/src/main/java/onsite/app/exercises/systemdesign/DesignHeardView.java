@@ -2,89 +2,34 @@ package onsite.app.exercises.systemdesign;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 import onsite.app.platform.text.RecordJson;
-import onsite.interviewer.Observation;
 import onsite.systemdesign.RequestType;
 import onsite.systemdesign.drawing.DiagramLayout;
-import onsite.systemdesign.estimates.Estimate;
-import onsite.systemdesign.routes.Decision;
 import onsite.systemdesign.routes.OpenQuestion;
 import onsite.systemdesign.routes.RouteStep;
 import onsite.systemdesign.routes.RouteWording;
 import onsite.systemdesign.routes.UnderstoodDesign;
-import onsite.systemdesign.session.DesignEvent;
 import onsite.systemdesign.session.DesignSession;
 
-/// The view model of “What I heard”: the interviewer's notes, with what it takes to correct them.
+/// The view model of how the simulator reads a design, with what it takes to correct that.
 public record DesignHeardView(DesignSession now) {
-    public record Note(String id, String name, String words, String quote) {}
-
     /// @param pairs the ends of its steps as JSON, for the board to light up
     /// @param steps ends with an empty one, to fill in
     /// @param awaited how many steps come before the answer
+    /// @param quotes the words from which a model took it; may be empty
     public record Route(
-            String request, String words, String pairs, List<RouteStep> steps, long awaited, boolean first) {}
+            String request,
+            String words,
+            String pairs,
+            List<RouteStep> steps,
+            long awaited,
+            boolean first,
+            List<String> quotes) {}
 
     public record Setting(String words, String quote, OpenQuestion question) {}
 
     public boolean isInReview() {
         return now.review().pending().isPresent();
-    }
-
-    /// The estimates that count once the candidate confirms them.
-    public List<Note> proposals() {
-        if (now.sheet().areEstimatesFrozen()) {
-            return List.of();
-        }
-        List<Note> notes = new ArrayList<>();
-        for (Estimate estimate : now.interview().estimates()) {
-            now.observations()
-                    .estimate(estimate.id())
-                    .filter(heard ->
-                            !heard.evidence().counts() && !heard.calculation().isEmpty())
-                    .ifPresent(heard -> notes.add(new Note(
-                            estimate.id(),
-                            estimate.label(),
-                            now.sheet().resultOf(heard),
-                            heard.evidence().quote())));
-        }
-        return List.copyOf(notes);
-    }
-
-    /// Empty unless the event is a model's note that counts, and that the candidate may see.
-    Optional<String> words(DesignEvent event) {
-        return switch (event) {
-            case DesignEvent.Observe(Observation.Estimate heard)
-            when heard.evidence().counts() ->
-                now.interview().estimates().stream()
-                        .filter(each -> each.id().equals(heard.id()))
-                        .map(each -> each.label() + ": " + now.sheet().resultOf(heard))
-                        .findFirst();
-            case DesignEvent.Observe(Observation.Description heard) ->
-                descriptions().stream()
-                        .filter(note -> note.id().equals(heard.topic()))
-                        .map(Note::name)
-                        .findFirst();
-            case DesignEvent.Settle(Decision decision)
-            when !decision.evidence().quote().isEmpty() -> Optional.of(decision.sentence());
-            default -> Optional.empty();
-        };
-    }
-
-    /// Only the API and the tables. The other topics would give away questions that are yet to come.
-    public List<Note> descriptions() {
-        return Stream.of(description(DesignDrafts.API, "API"), description(DesignDrafts.DATA, "Tables"))
-                .flatMap(Optional::stream)
-                .toList();
-    }
-
-    private Optional<Note> description(String topic, String name) {
-        return now.observations()
-                .description(topic)
-                .map(heard ->
-                        new Note(topic, name, heard.summary(), heard.evidence().quote()));
     }
 
     public List<Route> routes() {
@@ -104,7 +49,8 @@ public record DesignHeardView(DesignSession now) {
                         RecordJson.write(pairs),
                         steps,
                         awaited,
-                        routes.isEmpty()));
+                        routes.isEmpty(),
+                        now.design().quotesFor(type.id())));
             }
         });
         return routes;

@@ -18,23 +18,22 @@ import onsite.app.platform.context.AppContext;
 import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.session.Session;
 import onsite.app.platform.session.SessionRunner;
-import onsite.app.platform.store.SerialTaskRunner;
 import onsite.app.platform.web.FormParams;
 import onsite.app.platform.whiteboard.DiagramFormEdits;
 import onsite.app.platform.whiteboard.DiagramFormEdits.Edited;
 import onsite.exercise.KebabCaseEnum;
-import onsite.interviewer.Evidence;
-import onsite.interviewer.Observation;
 import onsite.systemdesign.DeepDiveQuestion;
 import onsite.systemdesign.ScaleRandomizer;
 import onsite.systemdesign.WalkthroughQuiz;
+import onsite.systemdesign.routes.Evidence;
 import onsite.systemdesign.session.DesignEvent;
 import onsite.systemdesign.session.DesignEvent.Trial;
 import onsite.systemdesign.session.DesignPhase;
 import onsite.systemdesign.session.DesignSession;
+import onsite.systemdesign.session.Observation;
 
 /// POST routes for the candidate's actions in a design interview.
-record DesignInterviewActions(AppContext app, SerialTaskRunner simulations) {
+record DesignInterviewActions(AppContext app) {
     private static final int WORDS_MAX = 2_000;
 
     void addTo(RoutesConfig routes, SessionRunner<DesignEvent, DesignSession> runner) {
@@ -57,9 +56,10 @@ record DesignInterviewActions(AppContext app, SerialTaskRunner simulations) {
                 (context, session) -> session.state()
                         .review()
                         .pending()
-                        .ifPresent(trial -> trials(context).start(session, trial)));
+                        .ifPresent(trial -> DesignTrials.of(context).start(session, trial)));
         runner.post(routes, "/next", (_, session) -> session.append(new DesignEvent.Next()));
-        runner.post(routes, "/end", (context, session) -> trials(context).start(session, Trial.FINAL));
+        runner.post(
+                routes, "/end", (context, session) -> DesignTrials.of(context).start(session, Trial.FINAL));
         routes.post(runner.path("/fix"), context -> fix(context, runner.load(context)));
     }
 
@@ -127,16 +127,12 @@ record DesignInterviewActions(AppContext app, SerialTaskRunner simulations) {
         });
     }
 
-    private DesignTrials trials(Context context) {
-        return DesignTrials.of(app, simulations, context);
-    }
-
     /// Moves to another step.
     private void go(Context context, Session<DesignEvent, DesignSession> session) {
         DesignPhase step = KebabCaseEnum.of(DesignPhase.class, FormParams.text(context, "step", 20))
                 .orElseThrow(() -> Refusals.invalid("No such step", "Choose a step."));
         if (step == DesignPhase.DEEP_DIVE && session.state().step() == DesignPhase.DESIGN) {
-            trials(context).start(session, Trial.PEAK);
+            DesignTrials.of(context).start(session, Trial.PEAK);
         } else {
             session.append(new DesignEvent.Go(step));
         }
@@ -158,7 +154,7 @@ record DesignInterviewActions(AppContext app, SerialTaskRunner simulations) {
                         new Observation.Prediction(dive.id(), measure, typed, Evidence.ENTERED)));
             }
         }
-        trials(context).start(predictions.isEmpty() ? session : session.appendAll(predictions), Trial.FAULT);
+        DesignTrials.of(context).start(predictions.isEmpty() ? session : session.appendAll(predictions), Trial.FAULT);
     }
 
     /// Starts a repair session with an interview's design and numbers, at the deep dive that it failed.

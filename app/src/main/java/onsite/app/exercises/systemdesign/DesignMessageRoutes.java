@@ -7,101 +7,98 @@ import io.javalin.http.Context;
 import io.javalin.http.HttpStatus;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import onsite.app.platform.context.AppContext;
+import onsite.app.platform.modelclient.InterviewerSeat;
 import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.session.Session;
 import onsite.app.platform.session.SessionRunner;
-import onsite.app.platform.store.SerialTaskRunner;
 import onsite.app.platform.web.FormParams;
 import onsite.coach.session.TimedEvent;
+import onsite.interviewer.Interviewer;
 import onsite.interviewer.Line;
-import onsite.interviewer.Observation;
-import onsite.interviewer.Topic;
-import onsite.interviewer.TurnResult;
+import onsite.interviewer.Move;
+import onsite.interviewer.Reply;
+import onsite.systemdesign.HiddenRequirement;
+import onsite.systemdesign.interviewing.DesignProbes;
 import onsite.systemdesign.session.DesignEvent;
 import onsite.systemdesign.session.DesignSession;
-import onsite.systemdesign.session.ReadBack;
 
-/// Routes for talking to the interviewer of a design.
-record DesignMessageRoutes(AppContext app, SerialTaskRunner simulations) {
+/// Routes for talking in a design interview: messages, and the prepared lines of a guided round.
+record DesignMessageRoutes(AppContext app) {
     private static final int CHARACTERS_MAX = 5_000;
+    private static final int ID_MAX = 200;
+    private static final String NO_HINT = "There are no more hints for this part.";
 
     void addTo(RoutesConfig routes, SessionRunner<DesignEvent, DesignSession> runner) {
         runner.post(routes, "/say", this::say);
+        runner.post(routes, "/fact", DesignMessageRoutes::tellFact);
+        runner.post(
+                routes,
+                "/probe",
+                (_, session) -> new DesignProbes(session.state()).next().ifPresent(probe -> tell(session, probe)));
+        runner.post(routes, "/hint", (_, session) -> hint(session));
         routes.post(runner.path("/observe"), context -> observe(context, runner.load(context)));
     }
 
-    /// With the field `correct`, the text replaces the latest message.
+    /// With the field `correct`, the text replaces the latest message. With `spoken`, the model waits until the
+    /// candidate is quiet. With `turn`, an app holds the interview, and those are its words.
     private void say(Context context, Session<DesignEvent, DesignSession> session) {
-        String text = FormParams.text(context, "text", CHARACTERS_MAX);
-        List<DesignEvent> events = new ArrayList<>();
-        if (context.formParam("correct") != null) {
-            checkCorrectable(session, FormParams.field(context, "correct"));
-            events.add(new DesignEvent.Withdraw());
-        }
-        DesignSession now = events.isEmpty() ? session.state() : session.after(events);
-        TurnResult turn = new DesignTurn(app, simulations, context, session, now).replyTo(text);
-
-        // A reply takes seconds, in which the page may save a drawing. That mustn't drop the message.
-        Session<DesignEvent, DesignSession> latest = session.reloaded();
-        boolean isSpeech = context.formParam("spoken") != null && events.isEmpty();
-        events.addAll(isSpeech ? asSpeech(turn, latest.state()) : DesignEvent.of(turn, now));
-        boolean repeated = latest.state().lines().stream()
-                .skip(session.state().lines().size())
-                .anyMatch(line -> line.byCandidate() && line.words().equals(text));
-        if (!repeated && !latest.state().isOver()) {
-            append(latest, events, turn);
-        }
-    }
-
-    /// The pieces of a spoken explanation grow into one message, until the interviewer replies.
-    private static List<DesignEvent> asSpeech(TurnResult turn, DesignSession now) {
-        String earlier = now.transcript()
-                .all()
-                .unfinished()
-                .map(Line::words)
-                .filter(words -> turn.reply().topic() instanceof Topic.Unfinished && words.length() < CHARACTERS_MAX)
-                .orElse("");
-        List<DesignEvent> events = new ArrayList<>();
-        if (!earlier.isEmpty()) {
-            events.add(new DesignEvent.Withdraw());
-        }
-        DesignEvent.of(turn, now)
-                .forEach(event -> events.add(event instanceof DesignEvent.Talk talk ? talk.asSpeech(earlier) : event));
-        return events;
-    }
-
-    /// Stores a turn, and does what the candidate asked for in it.
-    private void append(Session<DesignEvent, DesignSession> before, List<DesignEvent> events, TurnResult turn) {
-        var trials = new DesignTrials(app, simulations, true);
-        Session<DesignEvent, DesignSession> session = before.appendAll(events);
-        boolean movesOn = !turn.heard().all(Observation.MoveOn.class).isEmpty();
-        if (session.state().review().pending().isPresent()) {
-            // An answer to a question is already noted. Other words may correct the routes.
-            boolean onlyAnswers = !turn.heard().all(Observation.Setting.class).isEmpty();
-            boolean isListening =
-                    session.state().transcript().all().unfinished().isPresent();
-            session = onlyAnswers || isListening || movesOn ? session : trials.withNotes(session);
-            ReadBack review = session.state().review();
-            // Answering one question doesn't pass over the next.
-            movesOn &= !(onlyAnswers && review.hasQuestion());
-            if (!movesOn && review.differsFrom(before.state())) {
-                session = session.append(DesignEvent.Talk.unprompted(review.resume(before.state())));
+        boolean isByApp = context.formParam("turn") != null;
+        boolean isCorrection = context.formParam("correct") != null;
+        boolean isSpeech = context.formParam("spoken") != null && !isCorrection;
+        String text = isByApp
+                ? FormParams.optionalText(context, "text", CHARACTERS_MAX)
+                : FormParams.text(context, "text", CHARACTERS_MAX);
+        String turn = Interviewer.spoken(FormParams.optionalText(context, "turn", CHARACTERS_MAX));
+        Session<DesignEvent, DesignSession> after = DesignSeat.append(session, latest -> {
+            List<DesignEvent> events = new ArrayList<>();
+            if (isCorrection) {
+                checkCorrectable(latest, FormParams.field(context, "correct"));
+                events.add(new DesignEvent.Withdraw());
             }
+            if (!text.isEmpty()) {
+                events.add(DesignEvent.Talk.message(text, isSpeech));
+            }
+            if (isByApp) {
+                int seen = latest.events().size() + latest.drafted().size() + events.size();
+                events.add(new DesignEvent.Respond(turn, InterviewerSeat.APP, "", seen));
+            }
+            return events;
+        });
+        if (!isSpeech) {
+            new DesignSeat(app, app.user(context), after).takeTurnIfDue();
         }
-        if (movesOn) {
-            trials.moveOn(session);
+    }
+
+    /// The question is a prepared one, so it mustn't pass for the candidate's own words.
+    private static void tellFact(Context context, Session<DesignEvent, DesignSession> session) {
+        DesignSession now = session.state();
+        String id = FormParams.text(context, "id", ID_MAX);
+        HiddenRequirement fact = now.interview().facts(now.level()).stream()
+                .filter(each -> each.id().equals(id))
+                .findFirst()
+                .orElseThrow(() -> Refusals.invalid("No such question", "Choose one of the questions on the page."));
+        if (!now.hasAsked(fact)) {
+            String words = "You picked “%s” %s"
+                    .formatted(fact.asks().getFirst(), now.scale().fill(fact.answer()));
+            tell(session, Reply.of(Move.ANSWER, words).withFacts(List.of(id)));
         }
-        if (!session.reloaded()
-                .state()
-                .sheet()
-                .estimates()
-                .equals(before.state().sheet().estimates())) {
-            new DesignDrafts(before).followEstimates();
-        }
+    }
+
+    private static void hint(Session<DesignEvent, DesignSession> session) {
+        Reply hint = DesignTrials.hints(session.state()).next().orElse(Reply.of(Move.ANSWER, NO_HINT));
+        tell(session, hint);
+    }
+
+    /// A double click says it once.
+    private static void tell(Session<DesignEvent, DesignSession> session, Reply reply) {
+        DesignSeat.append(
+                session,
+                latest -> latest.state().lines().getLast().words().equals(reply.words())
+                        ? List.of()
+                        : List.of(DesignEvent.Talk.unprompted(reply)));
     }
 
     /// @param line the message's index in the transcript
@@ -116,6 +113,7 @@ record DesignMessageRoutes(AppContext app, SerialTaskRunner simulations) {
                 .anyMatch(event -> event instanceof DesignEvent.Go
                         || event instanceof DesignEvent.Next
                         || event instanceof DesignEvent.Run
+                        || event instanceof DesignEvent.Simulate
                         || event instanceof DesignEvent.Review
                         || event instanceof DesignEvent.Choose);
         if (movedOn || latest.isEmpty() || !line.equals(String.valueOf(latest.getAsInt()))) {
@@ -123,14 +121,14 @@ record DesignMessageRoutes(AppContext app, SerialTaskRunner simulations) {
         }
     }
 
-    /// The page calls this now and then, so that the interviewer can speak up. Responds with 204 if it didn't.
+    /// The page calls this for a model's words as they arrive, when the candidate stops speaking, and now and then.
+    /// Responds with 204 if the model isn't speaking.
     private void observe(Context context, Session<DesignEvent, DesignSession> session) {
-        Optional<TurnResult> turn = session.state().isOver()
-                ? Optional.empty()
-                : new DesignTurn(app, simulations, context, session, session.state())
-                        .interject(context.formParam("quiet") != null);
-        if (turn.isPresent()) {
-            append(session, DesignEvent.of(turn.get(), session.state()), turn.get());
+        var seat = new DesignSeat(app, app.user(context), session);
+        if (seat.seat().stream(context)) {
+            return;
+        }
+        if (seat.takeTurnIfDue() || seat.seat().isSpeaking()) {
             context.redirect(session.address(), HttpStatus.SEE_OTHER);
         } else {
             context.status(HttpStatus.NO_CONTENT);

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import onsite.rubrics.RouteRequest;
 import onsite.simulation.design.ComponentKind;
 import onsite.systemdesign.DeepDiveQuestion;
 import onsite.systemdesign.Invariant;
@@ -67,8 +66,6 @@ record DesignRoomText(DesignRoomView room) {
     private String heard() {
         DesignHeardView heard = room.heard();
         Stream<String> notes = Stream.of(
-                        heard.proposals().stream()
-                                .map(each -> "%s: %s (not confirmed yet)".formatted(each.name(), each.words())),
                         heard.routes().stream().map(DesignHeardView.Route::words),
                         heard.remarks().stream(),
                         heard.settings().stream().map(DesignHeardView.Setting::words))
@@ -76,7 +73,7 @@ record DesignRoomText(DesignRoomView room) {
         Stream<String> open = room.now().review().questions().stream()
                 .map(each -> "`%s`: %s %s"
                         .formatted(each.id(), each.ask(), each.choices().isEmpty() ? "A number." : each.choices()));
-        return (list("What the interviewer heard", notes) + "\n\n"
+        return (list("How the simulator reads it", notes) + "\n\n"
                         + list(
                                 "Still open. Ask the candidate, and pass their answer to the action `settle`, with the"
                                         + " fields id and value",
@@ -125,11 +122,6 @@ record DesignRoomText(DesignRoomView room) {
                         .filter(dive -> dive.result().isPresent())
                         .map(dive -> "The candidate can run this again: " + dive.ask())
                         .orElse(""),
-                room.now().design().hasDrawn()
-                        ? "Before the first run, pass your own notes on the candidate's words to the action `trace`,"
-                                + " in the field notes. Otherwise, the routes above are guessed from the arrows. "
-                                + RouteRequest.rules()
-                        : "",
                 "The step `deep-dive` runs the drawing at peak, and goes on to the next question.");
     }
 

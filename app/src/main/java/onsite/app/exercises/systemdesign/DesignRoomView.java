@@ -6,21 +6,17 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.session.Session;
 import onsite.app.platform.web.PageDraft;
-import onsite.coach.session.TimedEvent;
 import onsite.exercise.interview.RoundOutline;
 import onsite.exercise.interview.RoundType;
-import onsite.interviewer.Evidence;
 import onsite.interviewer.Line;
-import onsite.interviewer.Move;
-import onsite.interviewer.Observation;
 import onsite.systemdesign.DeepDiveQuestion;
 import onsite.systemdesign.estimates.CalculationStep;
 import onsite.systemdesign.estimates.Estimate;
 import onsite.systemdesign.estimates.Quantity;
+import onsite.systemdesign.interviewing.DesignProbes;
 import onsite.systemdesign.session.DesignEvent;
 import onsite.systemdesign.session.DesignPhase;
 import onsite.systemdesign.session.DesignSession;
@@ -29,17 +25,39 @@ import onsite.systemdesign.session.DesignSession;
 ///
 /// @param minutes on the clock
 /// @param more whether the round has another question after this interview
-
+/// @param seat who holds the interview
 public record DesignRoomView(
         AppContext app,
         Session<DesignEvent, DesignSession> session,
         DiagramEditorView board,
         int minutes,
-        boolean more) {
+        boolean more,
+        Seat seat) {
     /// The ids of the parts of the page that a message or a correction may change.
-    public static final String PARTS = "talk-log stages stage confirmed needs understanding";
+    public static final String PARTS = "talk-log stages stage confirmed needs understanding guide";
 
     private static final int STEP_MINUTES = 5;
+
+    /// @param model the one in Setup, if it may interview
+    /// @param guided whether the candidate moves the interview on with the page's controls
+    /// @param speaking whether the model's turn is running
+    public record Seat(Optional<String> model, boolean heldByApp, boolean guided, boolean speaking) {}
+
+    /// A prepared question.
+    ///
+    /// @param words all its wordings, to search
+    public record Question(String id, String text, String words) {}
+
+    /// @param at the name of the selected part or arrow
+    static DesignRoomView of(DesignSeat seat, String at, boolean more, boolean isSpeaking) {
+        return new DesignRoomView(
+                seat.app(),
+                seat.session(),
+                DiagramEditorView.of(seat.session().state(), at),
+                DesignSessionType.minutes(seat.user(), seat.session()),
+                more,
+                new Seat(seat.modelName(), seat.isHeldByApp(), seat.isGuided(), isSpeaking));
+    }
 
     /// A step of the interview, and how long it should take.
     public record Stage(DesignPhase step, int minutes, boolean current, boolean done) {}
@@ -48,15 +66,8 @@ public record DesignRoomView(
     ///
     /// @param text what the candidate typed
     /// @param result of the last line; empty if there is none
-    /// @param quote the words that it was taken from; empty if it was typed
     public record Sum(
-            String id,
-            String label,
-            boolean counts,
-            String text,
-            List<CalculationStep> steps,
-            String result,
-            String quote) {}
+            String id, String label, boolean counts, String text, List<CalculationStep> steps, String result) {}
 
     /// @param answered whether the candidate has explained it in words
     /// @param result of the latest run; empty before the first
@@ -82,16 +93,6 @@ public record DesignRoomView(
         }
     }
 
-    /// Empty while the built-in interviewer talks.
-    public Optional<String> modelName() {
-        return app.languageModels().of(session.store().journal().person()).interviewerName();
-    }
-
-    /// Why the model in Setup isn't the one who talks, as a sentence.
-    public Optional<String> whyBuiltIn() {
-        return app.languageModels().of(session.store().journal().person()).whyBuiltIn();
-    }
-
     /// The interview's URL, which its forms post to.
     public String address() {
         return session.address();
@@ -110,29 +111,41 @@ public record DesignRoomView(
         return draft(DesignDrafts.ESTIMATE + sum.id());
     }
 
-    /// Why the model didn't reply just now, as a sentence; empty if it did, or if the page has said so before.
-    public String failure() {
-        long failures = session.events().stream()
-                .filter(each -> each.event() instanceof DesignEvent.Talk talk
-                        && !talk.failure().isEmpty())
-                .count();
-        return failures == 1 && session.events().getLast().event() instanceof DesignEvent.Talk last
-                ? last.failure()
-                : "";
+    /// Says once that nobody replies, and why; empty if there's a model, whose failures the log explains.
+    public Optional<String> notice() {
+        if (seat.heldByApp()) {
+            return Optional.of("Your assistant holds this interview, so talk to it there.");
+        }
+        if (seat.model().isPresent()) {
+            return Optional.empty();
+        }
+        if (now().isRepair()) {
+            return Optional.of("This is a repair, so nobody replies. Change your design, and run it again.");
+        }
+        String why = app.languageModels()
+                .of(session.store().journal().person())
+                .server()
+                .map(server -> ", because " + server.model() + " hasn't passed the check")
+                .orElse("");
+        return Optional.of("This is a guided round" + why
+                + ". Nobody replies to what you type or say, but it all goes into the transcript for your debrief.");
     }
 
-    /// What the interviewer has noted in the latest message, where it counts already.
-    public List<String> justNoted() {
-        return session.events().reversed().stream()
-                .map(TimedEvent::event)
-                .takeWhile(event -> !event.isMessage())
-                .flatMap(event -> heard().words(event).stream())
-                .toList()
-                .reversed();
+    /// The prepared questions that the candidate hasn't picked yet.
+    public List<Question> questions() {
+        return now().interview().facts(now().level()).stream()
+                .filter(fact -> !now().hasAsked(fact))
+                .map(fact -> new Question(fact.id(), fact.asks().getFirst(), String.join(" ", fact.asks())))
+                .toList();
     }
 
-    public boolean offersHint() {
-        return now().transcript().all().pending().move() == Move.OFFER_HINT;
+    public boolean hasProbe() {
+        return !now().isRepair() && new DesignProbes(now()).next().isPresent();
+    }
+
+    /// The latest run that a model asked for.
+    public Optional<ShownRunView> shownRun() {
+        return now().shownRun().map(run -> new ShownRunView(run, now()));
     }
 
     public long usedSeconds() {
@@ -193,22 +206,9 @@ public record DesignRoomView(
                     estimate.load() || now().interview().counts(estimate),
                     text,
                     steps,
-                    result.map(estimate::words).orElse(""),
-                    now().observations()
-                            .estimate(estimate.id())
-                            .map(Observation.Estimate::evidence)
-                            .filter(Evidence::counts)
-                            .map(Evidence::quote)
-                            .orElse("")));
+                    result.map(estimate::words).orElse("")));
         }
         return sums;
-    }
-
-    /// The ids of the estimates' results, which a message may change.
-    public String sumParts() {
-        return now().interview().estimates().stream()
-                .map(each -> "sum-" + each.id())
-                .collect(Collectors.joining(" "));
     }
 
     /// Whether the candidate is changing the drawing for a fault that has already run.
@@ -230,6 +230,9 @@ public record DesignRoomView(
     }
 
     private String heading() {
+        if (!seat.guided()) {
+            return "";
+        }
         return dive().filter(it -> now().step() == DesignPhase.DEEP_DIVE
                         && it.dive().event().isPresent()
                         && it.result().isEmpty())

@@ -18,10 +18,9 @@ import onsite.app.platform.session.SessionStore;
 import onsite.app.platform.store.SubmissionId;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Slug;
-import onsite.rubrics.TurnRequest;
+import onsite.interviewer.Interviewer;
 import onsite.systemdesign.DesignInterview;
 import onsite.systemdesign.DesignInterviewCatalog;
-import onsite.systemdesign.conversation.DesignTurns;
 import onsite.systemdesign.grading.DesignMeasurement;
 import onsite.systemdesign.session.DesignEvent;
 import onsite.systemdesign.session.DesignSession;
@@ -37,11 +36,10 @@ public final class DesignRooms implements RoomAnswerSource {
 
     /// An interview as it stands, in plain text.
     ///
-    /// @param request for a model's next turn; its conversation ends before the candidate's next message
     /// @param lines oldest first, such as `Interviewer: Would you like a hint?`
     /// @param screen what the candidate sees and can do at the current step
     /// @param round the id of its mock round; empty for a repair
-    public record Snapshot(TurnRequest request, List<String> lines, String screen, String round, boolean over) {}
+    public record Snapshot(List<String> lines, String screen, String round, boolean over) {}
 
     public DesignRooms(AppContext app) {
         this.app = app;
@@ -52,10 +50,8 @@ public final class DesignRooms implements RoomAnswerSource {
     public Optional<Snapshot> snapshot(UserContext user, String address) {
         return find(user, address).map(session -> {
             DesignSession now = session.state();
-            var room = new DesignRoomView(
-                    app, session, DiagramEditorView.of(now, ""), DesignSessionType.minutes(user, session), false);
+            var room = DesignRoomView.of(new DesignSeat(app, user, session), "", false, false);
             return new Snapshot(
-                    DesignTurns.request(now, ""),
                     now.lines().stream()
                             .map(line -> (line.byCandidate() ? "Candidate" : line.label()) + ": " + line.words())
                             .toList(),
@@ -63,6 +59,16 @@ public final class DesignRooms implements RoomAnswerSource {
                     now.mockRound(),
                     now.isOver());
         });
+    }
+
+    /// What a model needs for its next turn. The tools store what they show.
+    ///
+    /// @param room such as `/design/url-shortener/ID`
+    /// @return empty if the person has no such interview, or it's over
+    public Optional<Interviewer> interviewer(UserContext user, String room) {
+        return find(user, room)
+                .filter(session -> !session.state().isOver())
+                .map(session -> new DesignSeat(app, user, session).interviewer());
     }
 
     @Override

@@ -21,7 +21,6 @@ import onsite.app.platform.session.SessionStartView;
 import onsite.app.platform.session.SessionStore;
 import onsite.app.platform.session.SessionType;
 import onsite.app.platform.session.SessionType.StartPage;
-import onsite.app.platform.store.SerialTaskRunner;
 import onsite.app.platform.store.SessionId;
 import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.PageLayout.Section;
@@ -43,13 +42,8 @@ import onsite.systemdesign.session.DesignEvent.Begin;
 import onsite.systemdesign.session.DesignSession;
 
 /// Starts a system design interview, and shows its room and its debrief.
-record DesignSessionType(
-        AppContext app,
-        Function<Slug, DesignInterview> interviews,
-        SerialTaskRunner simulations,
-        BackgroundRequests proposals)
+record DesignSessionType(AppContext app, Function<Slug, DesignInterview> interviews, BackgroundRequests proposals)
         implements SessionType<DesignEvent, DesignSession> {
-    /// Unlike `RecordJson`, it accepts infinite and missing numbers, which stored outcomes can have.
 
     @Override
     public SessionStore.Format<DesignEvent, DesignSession> format(ExerciseInfo exercise) {
@@ -86,10 +80,10 @@ record DesignSessionType(
 
     @Override
     public void addActions(RoutesConfig routes, SessionRunner<DesignEvent, DesignSession> runner) {
-        new DesignInterviewActions(app, simulations).addTo(routes, runner);
+        new DesignInterviewActions(app).addTo(routes, runner);
         new DesignDraftRoutes(app, runner).addTo(routes);
-        new DesignMessageRoutes(app, simulations).addTo(routes, runner);
-        new ObservationRoutes().addTo(routes, runner);
+        new DesignMessageRoutes(app).addTo(routes, runner);
+        new CorrectionRoutes().addTo(routes, runner);
     }
 
     /// A mock round passes `level` as a query parameter.
@@ -194,10 +188,13 @@ record DesignSessionType(
         boolean more = app.rooms()
                 .apply(user.person())
                 .hasAnotherQuestion(session.state().mockRound());
-        app.understanding().prepare();
-
-        var board = DiagramEditorView.of(session.state(), at);
-        var room = new DesignRoomView(app, session, board, minutes(user, session), more);
+        var seat = new DesignSeat(app, user, session);
+        boolean isSpeaking = seat.seat().isSpeaking();
+        // A turn may have ended since the session was loaded, and the page wouldn't ask for its words.
+        if (!isSpeaking && seat.modelName().isPresent()) {
+            seat = new DesignSeat(app, user, session.reloaded());
+        }
+        var room = DesignRoomView.of(seat, at, more, isSpeaking);
         RequestGuard.allowRecording(request);
         app.show(
                 request,

@@ -42,7 +42,9 @@ public final class SystemDesignType implements ExerciseType<DesignInterview> {
     static final String KIND = ExerciseRegistry.SYSTEM_DESIGN;
     private static final String CHAPTER = "Design it, then break it";
 
-    private final SerialTaskRunner simulations = new SerialTaskRunner();
+    /// Shared by the rooms, the simulator's page and the apps that hold interviews.
+    static final SerialTaskRunner SIMULATIONS = new SerialTaskRunner();
+
     private final BackgroundRequests proposals = new BackgroundRequests();
 
     @Override
@@ -109,7 +111,7 @@ public final class SystemDesignType implements ExerciseType<DesignInterview> {
 
     @Override
     public Optional<SessionType<?, ?>> session(AppContext app, Function<Slug, DesignInterview> interviews) {
-        return Optional.of(new DesignSessionType(app, interviews, simulations, proposals));
+        return Optional.of(new DesignSessionType(app, interviews, proposals));
     }
 
     @Override
@@ -130,7 +132,7 @@ public final class SystemDesignType implements ExerciseType<DesignInterview> {
     @Override
     public Routes pages(AppContext app, Supplier<SequencedMap<Slug, DesignInterview>> interviews) {
         return routes -> {
-            new SimulatorRoutes(app, simulations).addTo(routes);
+            new SimulatorRoutes(app, SIMULATIONS).addTo(routes);
             new PastedDesignPages(app, proposals).addTo(routes);
         };
     }

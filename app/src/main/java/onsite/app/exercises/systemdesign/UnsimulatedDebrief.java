@@ -50,7 +50,7 @@ public record UnsimulatedDebrief(
                 rating);
     }
 
-    /// The facts that the interviewer would have given, but never did.
+    /// The facts that the interviewer would have given, but never did. If a model led, it may have.
     public List<String> untold() {
         return over.interview().facts().stream()
                 .filter(fact -> !over.confirmed().contains(fact))

@@ -4,51 +4,29 @@
 !{var now = view.now();}
 <section class="talk" id="talk" aria-label="Interviewer">
   <div class="lines" id="talk-log" role="log" aria-label="Conversation" tabindex="0">
-    @if(view.whyBuiltIn().isPresent())<p class="hint-line" id="built-in">${view.whyBuiltIn().get()}</p>@endif
-    !{int turn = 0;}
-    @for(var line : now.lines())
-    !{turn++;}
-    !{String style = view.style(turn - 1);}
-    <div class="${style.isEmpty() ? null : style}" id="${line.byCandidate() ? "said" : "reply"}-${turn - 1}">
+    @if(view.notice().isPresent())<p class="hint-line" id="guided">${view.notice().get()}</p>@endif
+    @for(int i = 0; i < now.lines().size(); i++)
+    !{var line = now.lines().get(i);}
+    !{String style = view.style(i);}
+    <div class="${style.isEmpty() ? null : style}" id="${line.byCandidate() ? "said" : "reply"}-${i}">
       <b>${line.label()}</b>
       <div class="prose"><p>${line.words()}</p></div>
     </div>
-    
+    @for(String failure : now.transcript().failuresAfter(i))
+    <p class="notice warn model-failure">${failure} Until it's back, this is a guided round.</p>
     @endfor
-    @if(!view.justNoted().isEmpty())
-    <p class="hint-line" id="just-noted">Noted under <a href="#design-heard">What I heard</a>: ${String.join(" · ", view.justNoted())}</p>
-    @endif
-    
-    @if(!view.failure().isEmpty())
-    <p class="hint-line">${view.failure()} The interview goes on with the built-in interviewer.</p>
-    @endif
-    @if(now.lines().getLast().byCandidate())
-    <p class="hint-line" id="listening">The interviewer is listening.</p>
-    @endif
-    @if(!view.heard().proposals().isEmpty())
-    <form method="post" action="${view.address()}/accept" id="proposals" data-parts="${DesignRoomView.PARTS} ${view.sumParts()}" data-focus="say">
-      @for(var each : view.heard().proposals())
-      <p>${each.name()}: <b>${each.words()}</b></p>
-      @endfor
-      <button>That's right</button>
-    </form>
-    @endif
-    @if(view.offersHint())
-    <form method="post" action="${view.address()}/say" data-parts="talk-log needs" data-focus="say">
-      <input type="hidden" name="text" value="Yes, give me a hint.">
-      <button title="A hint rules out a strong yes">Yes, give me a hint</button>
-    </form>
+    @endfor
+    @if(view.seat().speaking())
+    @template.platform.modelclient.arriving(model = view.seat().model().orElse(""))
     @endif
   </div>
   <div class="answering">
+    @template.exercises.systemdesign.guide(view = view)
     <form method="post" action="${view.address()}/say" class="row" id="saying"
-        data-talk="${DesignRoomView.PARTS} ${view.sumParts()}" data-observe="${view.address()}/observe">
-      <textarea id="say" name="text" rows="2" maxlength="5000" required placeholder="Talk to your interviewer"
+        data-talk="${DesignRoomView.PARTS}" data-observe="${view.address()}/observe">
+      <textarea id="say" name="text" rows="2" maxlength="5000" required placeholder="${view.seat().model().isPresent() ? "Talk to your interviewer" : "Explain your thinking"}"
           aria-label="Your message"></textarea>
       <button class="square" aria-label="Send" title="Send (Enter)">${Icons.of("send")}</button>
-      @if(view.modelName().isPresent())
-      <p class="hint-line while-busy">${view.modelName().get()} is thinking.</p>
-      @endif
     </form>
   </div>
 </section>

@@ -3,12 +3,13 @@
 !{var now = view.now();}
 !{var dive = view.dive().get();}
 !{boolean predicts = dive.dive().event().isPresent() && dive.result().isEmpty() && now.results().takesPredictions();}
+@if(view.shownRun().isEmpty())
 <div class="diving" id="${dive.dive().event().isEmpty() ? "asked" : null}">
   @if(dive.result().isPresent())
   @template.exercises.systemdesign.result(result = dive.result().get())
   @if(now.needsReader())
   <p class="lead">
-        Now explain it to the interviewer:
+        Now explain it:
         @if(dive.held())what could have gone wrong, what prevents it, and what does that cost?
         @else what's the problem, what fixes it, and what does that cost?@endif
       </p>
@@ -17,7 +18,7 @@
   <h2>${dive.ask()}</h2>
   @if(predicts)
   <p class="lead">
-    Tell the interviewer what you expect, or enter it here. Then Onsite runs your design.
+    Enter what you expect. Then Onsite runs your design.
     @if(dive.predictsErrorsAndLatency())The p99 only counts requests that succeed.@endif
   </p>
   <form method="post" action="${view.address()}/run" class="predicting" data-wait="Running your design…">
@@ -46,15 +47,14 @@
   </form>
   @elseif(dive.dive().event().isPresent())
   <p class="lead">I had misunderstood your design, so that run doesn't count. Your prediction stands.</p>
-  @elseif(now.covered(dive.dive()))
-  <p class="lead">You've already talked about this, so the interviewer wants the details.</p>
   @else
-  <p class="lead">Explain it to the interviewer: what's the problem, what fixes it, and what does that cost?</p>
+  <p class="lead">Explain it: what's the problem, what fixes it, and what does that cost?</p>
   @endif
   @endif
 </div>
+@endif
 <div class="actions" id="onward">
-  @if(dive.dive().event().isPresent() && !predicts)
+  @if(dive.dive().event().isPresent() && (!predicts || view.shownRun().isPresent()))
   @template.exercises.systemdesign.onward(
       action = view.address() + "/run",
       label = "Run it again",

@@ -2,7 +2,7 @@
 !{var now = view.now();}
 <dialog id="ending" aria-labelledby="ending-title">
   <h2 id="ending-title">End the interview?</h2>
-  @if(now.isRepair() || (now.isWrappingUp() && now.openInvariant().isEmpty()))
+  @if(now.isRepair() || !view.seat().guided() || (now.isWrappingUp() && now.openInvariant().isEmpty()))
   <p>@if(now.isSimulated())Onsite measures your design as it is now. @endif You can't undo this.</p>
   @else
   <p class="notice warn">The interviewer has more questions. If you end now, they stay unanswered.</p>

@@ -1,10 +1,9 @@
 @param onsite.app.exercises.systemdesign.DesignRoomView view
 !{var now = view.now();}
-<section class="stack" id="design-heard" aria-labelledby="heard-title">
-  <h3 id="heard-title">What I heard</h3>
-  <p class="hint-line">Say it whenever you like, or type it here. Correct anything that I got wrong.</p>
+<section class="stack" id="design-heard" aria-label="Your notes">
   @template.exercises.systemdesign.understanding(heard = view.heard(), address = view.address())
   @if(!now.isRepair())
+  <h3>Your notes</h3>
   <div class="sums" id="sums">
     !{var sums = view.sums();}
     !{var optional = sums.stream().filter(sum -> !sum.counts()).toList();}

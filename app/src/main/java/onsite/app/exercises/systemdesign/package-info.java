@@ -1,10 +1,13 @@
 /// System design interviews: the candidate asks questions, estimates, draws a design, makes predictions, and sees it
 /// simulated. Also the standalone simulator: [SimulatorRoutes] and `onsite design simulate`.
 ///
-/// [DesignInterviewActions] stores the candidate's actions, and [DesignTurn] gets the interviewer's reply to a
-/// message. [DesignDrafts] adds what they've drawn and written since their last action. All
-/// page state is derived from those by [onsite.systemdesign.session.DesignSession]. Each interview counts as a mock
-/// round: [onsite.app.platform.rounds.MockRoundLinker] gets its measurements, and [DesignRooms] gives its lines to a
+/// [DesignInterviewActions] and [DesignMessageRoutes] store what the candidate does and says, and [DesignDrafts] adds
+/// what they've drawn and written since. With a model, [DesignSeat] has it take turns, with the [InterviewerTools].
+/// Without one, the round is guided, and [DesignTrials] runs what the candidate starts. All page state is derived from
+/// the events by [onsite.systemdesign.session.DesignSession].
+///
+/// Each interview counts as a mock round:
+/// [onsite.app.platform.rounds.MockRoundLinker] gets its measurements, and [DesignRooms] gives its lines to a
 /// reader, who grades it. [SimulatorTool] lets the coach simulate it. [DesignRoomText] describes the room for an app
 /// that holds the interview.
 ///

@@ -8,8 +8,13 @@
     <p id="unsimulated">This design wasn't simulated. To put a design under load, use <a href="/simulator">the simulator</a>.</p>
     @if(!view.untold().isEmpty())
     <section id="untold">
+      @if(view.over().responses().hasSpoken())
+      <h2>What the interviewer knew</h2>
+      <p>Did you find out all of this?</p>
+      @else
       <h2>What the interviewer didn't tell you</h2>
       <p>Would your design change if you had known this?</p>
+      @endif
       <ul>
         @for(String fact : view.untold())<li>${fact}</li>@endfor
       </ul>

@@ -7,7 +7,7 @@
 @template.platform.web.layout(chrome = chrome, script = "design/room.js", top = @`
 <header class="top" id="room-head">
   <h1 class="brand">${Icons.of("circle-check")}<span>${now.interview().title()}</span></h1>
-  <ol class="road" id="stages" aria-label="Steps">
+  <ol class="road" id="stages" aria-label="Steps" hidden="${!view.seat().guided()}">
     @for(var stage : view.stages())
     <li class="${stage.done() ? "done" : null}" aria-current="${stage.current() ? "step" : null}">
       <span>@if(stage.done())${Icons.of("check")}@endif${stage.step().label()}</span>

@@ -4,6 +4,7 @@
 @for(var route : heard.routes())
 <div class="route" data-route="${route.pairs()}" data-shown="${heard.isInReview() && route.first()}">
   <p tabindex="0">${route.words()}</p>
+  @for(String quote : route.quotes())<p><q>${quote}</q></p>@endfor
   <details class="more">
     <summary aria-label="Correct the route of ${route.request()}">Correct it</summary>
     <form method="post" action="${address}/walk" class="stack walk" data-parts="${DesignRoomView.PARTS}">

@@ -4,16 +4,23 @@
 !{var now = view.now();}
 !{String go = view.address() + "/go";}
 <div id="stage" data-step="${now.step().id()}">
+  @if(now.review().pending().isEmpty() && view.shownRun().isPresent())
+  @template.exercises.systemdesign.shown(view = view.shownRun().get())
+  @endif
   @if(now.review().pending().isPresent())
   @template.exercises.systemdesign.review(heard = view.heard(), address = view.address())
+  @elseif(!view.seat().guided())
+  <div class="actions">
+    <span class="hint-line">Ask, estimate and draw in any order. When you're both done, end the interview.</span>
+  </div>
   @elseif(now.step().compareTo(DesignPhase.DEEP_DIVE) < 0)
   <div class="actions">
     @if(now.step() == DesignPhase.CLARIFY)
-    <span class="hint-line">Ask, estimate and draw in any order. You only find out what you ask about.</span>
+    <span class="hint-line">Look up the requirements, estimate and draw in any order.</span>
     <span class="space"></span>
     @template.exercises.systemdesign.onward(action = go, step = "estimate", label = "I know enough")
     @elseif(now.step() == DesignPhase.ESTIMATE)
-    <span class="hint-line">Talk me through your math@if(now.isSimulated()), starting from my numbers@endif: <code>20M users × 10/day ÷ 86,400</code></span>
+    <span class="hint-line">@if(now.isSimulated())Enter your math under Your notes@else Explain your math in a message@endif: <code>20M users × 10/day ÷ 86,400</code></span>
     <span class="space"></span>
     @template.exercises.systemdesign.onward(action = go, step = "design", label = "Done estimating", primary = true)
     @elseif(view.canRunAgain())
@@ -32,7 +39,7 @@
   !{var invariant = now.openInvariant().get();}
   <div class="diving">
     <h2>${invariant.question(now)}</h2>
-    <p class="lead">Tell the interviewer what your design does. Anything you've already said or written counts.</p>
+    <p class="lead">Explain what your design does. Anything you've already said or written counts.</p>
   </div>
   <div class="actions" id="onward">
     <span class="space"></span>
@@ -41,7 +48,7 @@
   @else
   <div class="diving">
     <h2>Wrap up</h2>
-    <p class="lead">Name the next bottleneck, the single points of failure, and what you gave up. Tell the interviewer.</p>
+    <p class="lead">Name the next bottleneck, the single points of failure, and what you gave up.</p>
   </div>
   <div class="actions">
     <span class="space"></span>

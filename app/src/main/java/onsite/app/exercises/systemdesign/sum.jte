@@ -7,7 +7,6 @@
       data-drafted data-updates="sum-${sum.id()} talk-log">${sum.text()}</textarea>
   <output id="sum-${sum.id()}" data-text="${sum.text()}" data-frozen="${view.now().sheet().areEstimatesFrozen()}" for="calc-${sum.id()}">
     @if(!sum.result().isEmpty())<strong>${sum.result()}</strong>@endif
-    @if(!sum.quote().isEmpty())<q>${sum.quote()}</q>@endif
     @for(var step : sum.steps())
     @if(!step.trouble().isEmpty())
     <span class="complaint">${step.trouble()}</span>

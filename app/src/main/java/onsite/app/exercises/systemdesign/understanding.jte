@@ -2,16 +2,10 @@
 @param onsite.app.exercises.systemdesign.DesignHeardView heard
 @param String address
 <div class="stack" id="understanding">
-  @for(var note : heard.descriptions())
-  <form method="post" action="${address}/dismiss" class="heard-note" data-parts="${DesignRoomView.PARTS}">
-    <input type="hidden" name="id" value="${note.id()}">
-    <p><b>${note.name()}:</b> ${note.words()} <q>${note.quote()}</q></p>
-    <button class="small quiet" aria-label="Remove the note on ${note.name()}">Remove</button>
-  </form>
-  @endfor
+  @if(!heard.routes().isEmpty() && !(heard.isInReview() && heard.settings().isEmpty()))<h3>How the simulator reads it</h3>@endif
   @if(!heard.isInReview())
     @if(heard.areRoutesGuessed())
-      <p class="hint-line">So far, these routes are a guess from your drawing. We'll go over them before the first run.</p>
+      <p class="hint-line">So far, these routes are a guess from your drawing. Correct any that are wrong.</p>
     @endif
     @template.exercises.systemdesign.routes(heard = heard, address = address)
   @endif

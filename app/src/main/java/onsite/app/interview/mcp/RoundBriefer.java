@@ -70,7 +70,7 @@ record RoundBriefer(MockContext mocks, DesignRooms designs, UserContext user, Ro
         Optional<DesignRooms.Snapshot> design = designs.snapshot(user, item.room());
         if (design.isPresent()) {
             DesignRooms.Snapshot it = design.get();
-            return briefing(Kind.DESIGN, item.room(), setup(it.request(), DESIGN), it.lines(), it.screen());
+            return briefing(Kind.DESIGN, item.room(), DESIGN, it.lines(), it.screen());
         }
         InterviewSnapshot talk = InterviewSnapshot.of(mocks, user, round).orElseThrow();
         if (talk.request().isEmpty()) {

@@ -1,13 +1,8 @@
 package onsite.systemdesign.estimates;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import onsite.exercise.interview.Level;
 
 /// A number that the candidate should estimate.
@@ -28,9 +23,6 @@ public record Estimate(
         boolean load,
         List<CommonMistake> slips) {
     private static final double BYTES_MIN = 1e5;
-
-    /// Words of a label that don't tell estimates apart.
-    private static final Pattern FILLER = Pattern.compile(".{0,2}|peak|for|the|that|all|and|are|per|one|out|day|year");
 
     /// A common estimation mistake.
     ///
@@ -75,14 +67,6 @@ public record Estimate(
         return inUnit(result).toString();
     }
 
-    /// The durations in its label, such as the 7 years of "Storage for 7 years".
-    public List<Figure> periods() {
-        return NumberMention.in(label.replaceFirst("\\b[Aa] (?=year|month|week|day)", "1 ")).stream()
-                .map(Figure::stated)
-                .filter(each -> Arithmetic.isDuration(each.value()))
-                .toList();
-    }
-
     public Quantity one() {
         return UnitCalculator.calculate("1 " + unit, Map.of());
     }
@@ -96,20 +80,5 @@ public record Estimate(
     boolean isClose(Quantity written, Quantity right) {
         double ratio = written.inBaseUnits() / right.inBaseUnits();
         return written.hasSameDimension(right) && ratio >= accept.getFirst() && ratio <= accept.getLast();
-    }
-
-    /// How many words of its label or id occur in a text.
-    public long timesNamedIn(String text) {
-        Set<String> said = stems(text);
-        return stems(label + " " + id + (load ? " total overall load" : "")).stream()
-                .filter(said::contains)
-                .count();
-    }
-
-    private static Set<String> stems(String text) {
-        return Stream.of(text.toLowerCase(Locale.ROOT).split("[^a-z]+"))
-                .map(word -> word.replaceFirst("s$", ""))
-                .filter(word -> !FILLER.matcher(word).matches())
-                .collect(Collectors.toSet());
     }
 }

@@ -1,11 +1,7 @@
-/// Reads and grades back-of-the-envelope estimates. Start at [EstimateReading], which turns a text into formulas, and
-/// [EstimateGrader]. No reading depends on the true value.
+/// Evaluates and grades the calculations in the estimates' fields. It reads no sentences.
 ///
-/// [UnitCalculator] and [CalculationStep] evaluate formulas. For reasoning in words, [SpokenMath] rewrites the words,
-/// and
-/// [EstimateReasoning] links each [NumberMention] to its sources as a [Figure], by signs or an [ImpliedStep].
-/// [EstimateChoice] picks the answer, and [EstimateCompletion] finishes a last product. [UncalculatedEstimateDetector]
-/// tells calculations from guesses.
+/// [UnitCalculator] and [CalculationStep] evaluate formulas, and [EstimateGrader] compares them with the true values.
+/// [UncalculatedEstimateDetector] tells calculations from guesses.
 @NullMarked
 package onsite.systemdesign.estimates;
 

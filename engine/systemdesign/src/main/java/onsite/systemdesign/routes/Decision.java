@@ -7,7 +7,6 @@ import java.util.Set;
 import java.util.stream.Stream;
 import onsite.exercise.KebabCaseEnum;
 import onsite.exercise.text.HumanFormat;
-import onsite.interviewer.Evidence;
 import onsite.simulation.design.ComponentKind;
 import onsite.systemdesign.MetricFormat;
 import onsite.systemdesign.drawing.DiagramShapeExtractor;
@@ -101,7 +100,8 @@ public record Decision(Subject subject, String value, Evidence evidence) {
     /// Empty if the value doesn't fit the setting.
     ///
     /// @param parts the names on the board
-    static Optional<Decision> checked(Subject subject, String typed, Evidence evidence, Collection<String> parts) {
+    public static Optional<Decision> checked(
+            Subject subject, String typed, Evidence evidence, Collection<String> parts) {
         String value = typed.strip();
         Optional<String> valid = switch (subject.name()) {
             case KIND ->

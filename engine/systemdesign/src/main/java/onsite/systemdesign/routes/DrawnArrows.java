@@ -1,12 +1,10 @@
 package onsite.systemdesign.routes;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import onsite.rubrics.RouteRequest;
 import onsite.simulation.design.ComponentKind;
 import onsite.systemdesign.drawing.ClientArrow;
 import onsite.systemdesign.drawing.DiagramShapeExtractor;
@@ -33,6 +31,11 @@ public record DrawnArrows(List<Shape> shapes, List<ClientArrow> fromClients) {
         return shape(from).stream()
                 .flatMap(shape -> shape.arrows().stream())
                 .filter(arrow -> arrow.to().equals(to));
+    }
+
+    /// Whether an arrow connects two boxes, in either direction.
+    public boolean connects(String one, String other) {
+        return Stream.concat(between(one, other), between(other, one)).findAny().isPresent();
     }
 
     boolean sets(Decision.Name name, String from, String to) {
@@ -72,18 +75,5 @@ public record DrawnArrows(List<Shape> shapes, List<ClientArrow> fromClients) {
     boolean hasChosenKind(String part) {
         ComponentKind byName = PartType.guess(part).map(PartType::kind).orElse(ComponentKind.SERVICE);
         return shape(part).filter(it -> it.type().kind() != byName).isPresent();
-    }
-
-    /// For a model, which gets no defaults.
-    public List<RouteRequest.Arrow> forModel() {
-        List<RouteRequest.Arrow> arrows = new ArrayList<>();
-        fromClients.forEach(arrow -> arrows.add(new RouteRequest.Arrow(RouteStep.CLIENTS, arrow.to(), arrow.label())));
-        for (Shape shape : shapes) {
-            for (DiagramShapeExtractor.Arrow arrow : shape.arrows()) {
-                arrows.add(new RouteRequest.Arrow(
-                        shape.name(), arrow.to(), (arrow.label() + " " + arrow.setting("label")).strip()));
-            }
-        }
-        return arrows;
     }
 }

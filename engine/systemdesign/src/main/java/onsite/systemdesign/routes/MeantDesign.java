@@ -11,7 +11,6 @@ import java.util.function.Function;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import onsite.rubrics.RouteNotes;
 import onsite.simulation.design.Architecture;
 import onsite.simulation.design.Call;
 import onsite.simulation.design.Component;

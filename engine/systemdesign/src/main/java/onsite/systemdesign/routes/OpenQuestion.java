@@ -5,9 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import onsite.interviewer.Evidence;
 import onsite.simulation.design.ComponentKind;
 import onsite.systemdesign.MetricFormat;
 import onsite.systemdesign.faults.CandidateDesign;
@@ -90,14 +88,5 @@ public record OpenQuestion(Decision.Subject subject, String ask, SequencedMap<St
     /// Empty if the value doesn't answer it.
     public Optional<Decision> answer(String value, Evidence evidence, UnderstoodDesign design) {
         return Decision.checked(subject, value, evidence, design.parts());
-    }
-
-    /// For a model that takes notes.
-    public String description() {
-        String values = choices.entrySet().stream()
-                .map(each -> "\"%s\" (%s)".formatted(each.getKey(), each.getValue()))
-                .collect(Collectors.joining(", "));
-        return "Their answer to: " + ask + " Value: "
-                + (choices.isEmpty() ? "the number that they said." : "one of " + values + ".");
     }
 }

@@ -1,8 +1,6 @@
 package onsite.systemdesign.routes;
 
 import onsite.exercise.KebabCaseEnum;
-import onsite.rubrics.RouteNotes;
-import onsite.rubrics.RouteRequest;
 
 /// One hop of a request. The components are part of the data format.
 ///
@@ -12,7 +10,7 @@ import onsite.rubrics.RouteRequest;
 /// @param beforeReply whether the client waits for it
 public record RouteStep(
         String from, String to, boolean reads, boolean writes, boolean given, boolean onMiss, boolean beforeReply) {
-    public static final String CLIENTS = RouteRequest.CLIENTS;
+    public static final String CLIENTS = "Clients";
 
     /// What a step does, as the candidate picks it.
     public enum Action implements KebabCaseEnum {

@@ -8,10 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
-import onsite.interviewer.Evidence;
-import onsite.rubrics.RouteNotes;
 import onsite.systemdesign.drawing.DiagramShapeExtractor;
 
 /// What the candidate has said about their drawing, as a model noted it or as they clicked it together. Immutable.
@@ -28,12 +25,7 @@ public record StatedRoutes(Map<String, Route> routes, List<Decision> decisions) 
     public StatedRoutes noted(RouteNotes notes, Evidence.Source source, String drawing) {
         Map<String, Route> next = new HashMap<>(routes);
         next.values().removeIf(Route::byModel);
-        notes.routes().forEach((request, steps) -> {
-            Route own = next.get(request);
-            if (!steps.isEmpty() && (own == null || !own.drawing().equals(drawing))) {
-                next.put(request, new Route(steps.stream().map(RouteStep::of).toList(), drawing, true));
-            }
-        });
+        addRoutes(notes, drawing, next);
         // Only words fill the background now, so a drawn arrow can't add a write that was never described.
         next.putIfAbsent(RouteNotes.BACKGROUND, new Route(List.of(), drawing, true));
 
@@ -50,6 +42,34 @@ public record StatedRoutes(Map<String, Route> routes, List<Decision> decisions) 
                 .filter(each -> each.evidence().equals(Evidence.ENTERED) && !all.contains(each))
                 .forEach(all::add);
         return new StatedRoutes(next, all);
+    }
+
+    /// Adds to a model's earlier notes. What the candidate set stays, and so does their route for the same drawing.
+    public StatedRoutes amended(RouteNotes notes, String drawing) {
+        Map<String, Route> next = new HashMap<>(routes);
+        addRoutes(notes, drawing, next);
+        StatedRoutes amended = new StatedRoutes(next, decisions);
+        for (Decision each : decisionsIn(notes, Evidence.Source.NOTED, DiagramShapeExtractor.names(drawing))) {
+            amended = isEntered(each.subject()) ? amended : amended.with(each);
+        }
+        return amended;
+    }
+
+    /// Whether the candidate has set it on the page.
+    public boolean isEntered(Decision.Subject subject) {
+        return decisions.stream()
+                .anyMatch(each -> each.evidence().equals(Evidence.ENTERED)
+                        && each.subject().overlaps(subject));
+    }
+
+    private static void addRoutes(RouteNotes notes, String drawing, Map<String, Route> routes) {
+        notes.routes().forEach((request, steps) -> {
+            Route old = routes.get(request);
+            boolean isOwn = old != null && !old.byModel() && old.drawing().equals(drawing);
+            if (!steps.isEmpty() && !isOwn) {
+                routes.put(request, new Route(steps.stream().map(RouteStep::of).toList(), drawing, true));
+            }
+        });
     }
 
     private static List<Decision> decisionsIn(RouteNotes notes, Evidence.Source source, List<String> parts) {
@@ -117,11 +137,6 @@ public record StatedRoutes(Map<String, Route> routes, List<Decision> decisions) 
                                         each.value(),
                                         each.evidence().confirmed()))
                         .toList());
-    }
-
-    public StatedRoutes without(Predicate<Decision> unwanted) {
-        return new StatedRoutes(
-                routes, decisions.stream().filter(unwanted.negate()).toList());
     }
 
     public Optional<Decision> about(Decision.Name name, String part) {

@@ -9,6 +9,7 @@ import onsite.catalog.yaml.ErrorSink;
 import onsite.simulation.design.Architecture;
 import onsite.systemdesign.drawing.DiagramShapeExtractor;
 import onsite.systemdesign.faults.CandidateDesign;
+import onsite.systemdesign.routes.Decision;
 import onsite.systemdesign.routes.StatedRoutes;
 import onsite.systemdesign.routes.UnderstoodDesign;
 
@@ -35,9 +36,7 @@ public final class CurrentDesign {
         return understood()
                 .or(() -> UnderstoodDesign.of(
                         progress.drawing, progress.stated, session.interview(), session.scale(), mistakes))
-                .map(design -> design.design()
-                        .missing(session.review().unanswered(design))
-                        .missing(progress.unbacked));
+                .map(design -> design.design().missing(session.review().unanswered(design)));
     }
 
     /// Returns another drawing as a repair would read it, with what the candidate has said about theirs. Empty if it's
@@ -84,6 +83,19 @@ public final class CurrentDesign {
             copied.add(session.review().confirmation(false));
         });
         return copied;
+    }
+
+    /// The words from which a model took a route; empty if the route is a guess, or the candidate's own.
+    public List<String> quotesFor(String request) {
+        return Optional.ofNullable(progress.stated.routes().get(request))
+                .filter(StatedRoutes.Route::byModel)
+                .map(_ -> progress.routeQuotes.getOrDefault(request, List.of()))
+                .orElse(List.of());
+    }
+
+    /// Whether the candidate has set it on the page.
+    public boolean isEntered(Decision.Subject subject) {
+        return progress.stated.isEntered(subject);
     }
 
     public boolean hasDrawn() {

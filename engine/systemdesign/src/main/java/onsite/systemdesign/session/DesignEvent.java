@@ -1,22 +1,17 @@
 package onsite.systemdesign.session;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import onsite.exercise.KebabCaseEnum;
 import onsite.exercise.interview.Grade;
 import onsite.exercise.interview.Level;
-import onsite.interviewer.Evidence;
-import onsite.interviewer.Hearing;
-import onsite.interviewer.Intent;
-import onsite.interviewer.Observation;
 import onsite.interviewer.Reply;
-import onsite.interviewer.TurnResult;
-import onsite.rubrics.RouteNotes;
 import onsite.systemdesign.DesignBrief;
 import onsite.systemdesign.faults.SimulationOutcome;
 import onsite.systemdesign.routes.Decision;
+import onsite.systemdesign.routes.Evidence;
+import onsite.systemdesign.routes.RouteNotes;
 import onsite.systemdesign.routes.RouteStep;
 
 /// A stored event of a design interview. The names of the records and their components are part of the data format.
@@ -49,63 +44,44 @@ public sealed interface DesignEvent {
         }
     }
 
-    /// A message, and the interviewer's reply in words.
+    /// A message, or a prepared line that was asked for, such as a hint. An older one may have both.
     ///
-    /// @param text empty if the interviewer spoke up by itself
-    /// @param explains whether the text is about the design, rather than a request
-    /// @param covered the topics that a model found dealt with
+    /// @param text the candidate's; empty for a prepared line
+    /// @param explains false for an older message that only asked for something
+    /// @param covered only in older events: the topics that a model found dealt with
     /// @param reply in plain text
-    /// @param failure why the model didn't reply, as a sentence; may be empty
+    /// @param failure only in older events: why the model didn't reply
     /// @param transcribed whether the text came from speech recognition
     record Talk(String text, boolean explains, List<String> covered, Reply reply, String failure, boolean transcribed)
             implements DesignEvent {
-        public Talk(String text, boolean explains, List<String> covered, Reply reply, String failure) {
-            this(text, explains, covered, reply, failure, false);
-        }
-
-        /// @param earlier the unfinished speech that it continues; may be empty
-        public Talk asSpeech(String earlier) {
-            return new Talk((earlier + " " + text).strip(), explains, covered, reply, failure, true);
+        public static Talk message(String text, boolean transcribed) {
+            return new Talk(text, true, List.of(), Reply.SILENCE, "", transcribed);
         }
 
         public static Talk unprompted(Reply reply) {
-            return new Talk("", false, List.of(), reply, "");
+            return new Talk("", false, List.of(), reply, "", false);
         }
     }
 
-    /// The events that store a turn. Moving on may take a simulation, so that's left to the caller.
+    /// What came of a model's turn.
     ///
-    /// @param before the interview as the turn found it
-    static List<DesignEvent> of(TurnResult turn, DesignSession before) {
-        Hearing heard = turn.heard();
-        List<DesignEvent> events = new ArrayList<>();
-        events.add(new Talk(heard.text(), heard.intent() == Intent.REMARK, List.of(), turn.reply(), turn.failure()));
-        for (Observation each : heard.observations()) {
-            if (each instanceof Observation.Setting setting) {
-                before.review()
-                        .answer(setting.question(), setting.value(), setting.evidence())
-                        .map(Settle::new)
-                        .ifPresent(events::add);
-            } else if (each instanceof Observation.Confirmation) {
-                events.add(new Accept());
-            } else if (!(each instanceof Observation.MoveOn)) {
-                events.add(new Observe(each));
-            }
-        }
-        return events;
-    }
+    /// @param words empty if it kept quiet, or failed
+    /// @param model empty if it failed
+    /// @param failure why it didn't reply, as a sentence; may be empty
+    /// @param seen the number of events when the turn began
+    record Respond(String words, String model, String failure, int seen) implements DesignEvent {}
 
-    /// An estimate, a prediction or a description. If it has a quote, it goes with the message before it.
+    /// If it has a quote, it goes with the message before it.
     record Observe(Observation observation) implements DesignEvent {}
 
-    /// The candidate confirms the estimates and predictions that were only proposed.
-    record Accept() implements DesignEvent {}
+    /// Holds the place of an event that no longer means anything, because lines are known by the positions of events.
+    record Blank() implements DesignEvent {}
 
-    /// The candidate rejects a note, by the id of its estimate or topic.
-    record Dismiss(String id) implements DesignEvent {}
-
-    /// A model's notes on the whole design.
+    /// Only in older interviews: a model's notes on the whole design, which replace its earlier ones.
     record Trace(RouteNotes notes, Evidence.Source source) implements DesignEvent {}
+
+    /// A model passes on routes that the candidate described.
+    record Relay(RouteNotes notes) implements DesignEvent {}
 
     /// The candidate's own route for a type of request.
     record Walk(Route route) implements DesignEvent {}
@@ -132,7 +108,7 @@ public sealed interface DesignEvent {
         FINAL
     }
 
-    /// The candidate goes on with what was said back, which also counts as an [Accept].
+    /// The candidate goes on with what was said back.
     ///
     /// @param routes a digest of each
     /// @param skipped the ids of the `OpenQuestion`s that they left unanswered
@@ -164,6 +140,24 @@ public sealed interface DesignEvent {
     /// @param predicted the candidate's predictions, by metric name
     record Run(String dive, SimulationOutcome outcome, String unmet, Map<String, String> predicted)
             implements DesignEvent {}
+
+    /// A run that a model asked for, and comments on itself.
+    ///
+    /// @param dive empty for the busiest hour
+    /// @param unmet a question about a `RequestPathRequirement` that the design doesn't meet, or empty
+    /// @param words the result, in sentences
+    /// @param assumed what it rests on that the candidate didn't draw, set or confirm
+    record Simulate(String dive, SimulationOutcome outcome, String unmet, String words, List<String> assumed)
+            implements DesignEvent {
+        public Simulate {
+            assumed = List.copyOf(assumed);
+        }
+
+        /// The result with its assumptions.
+        public String report() {
+            return assumed.isEmpty() ? words : words + " Assumed: " + String.join(" ", assumed);
+        }
+    }
 
     /// Moves to the next deep dive.
     record Next() implements DesignEvent {}

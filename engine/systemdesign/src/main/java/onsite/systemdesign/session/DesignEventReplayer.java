@@ -7,30 +7,23 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import onsite.coach.session.TimedEvent;
 import onsite.interviewer.Line;
 import onsite.interviewer.Move;
-import onsite.interviewer.Observation;
 import onsite.interviewer.Reply;
-import onsite.interviewer.Topic;
-import onsite.rubrics.Turn.Probe;
 import onsite.systemdesign.DeepDiveQuestion;
 import onsite.systemdesign.DesignInterview;
 import onsite.systemdesign.Invariant;
 import onsite.systemdesign.drawing.DiagramLayout;
 import onsite.systemdesign.drawing.DiagramShapeExtractor;
 import onsite.systemdesign.routes.Decision;
+import onsite.systemdesign.routes.RouteNotes;
 import onsite.systemdesign.session.DesignSession.DiveRun;
 
 /// Applies an interview's events in order: records the candidate's work, moves between phases, and has the
 /// [DesignInterviewer] respond.
 final class DesignEventReplayer {
-    /// A model's question that moving on answers.
-    private static final Pattern OFFER = Pattern.compile(
-            "(?i)\\b(?:move on|next question|wrap up|anything else|ready|questions for me|a hint)\\b[^.?]*\\?$");
-
     private final DesignSession session;
     private final DesignProgress progress;
     private final DesignInterviewer interviewer;
@@ -89,7 +82,6 @@ final class DesignEventReplayer {
                 Reply help = talk.reply().withFacts(List.of()).withAnswer("");
                 events.put(position, new TimedEvent<>(DesignEvent.Talk.unprompted(help), timed.at()));
             } else if (event instanceof DesignEvent.Talk || isFromMessage(event)) {
-
                 events.remove(position);
             }
             if (event.isMessage()) {
@@ -102,7 +94,8 @@ final class DesignEventReplayer {
         return switch (event) {
             case DesignEvent.Observe(Observation.Prediction prediction) ->
                 !prediction.evidence().quote().isEmpty();
-            case DesignEvent.Observe _, DesignEvent.Trace _ -> true;
+            case DesignEvent.Observe _, DesignEvent.Trace _, DesignEvent.Relay _ -> true;
+            case DesignEvent.Respond response -> response.failure().isEmpty();
             case DesignEvent.Settle(Decision decision) ->
                 !decision.evidence().quote().isEmpty();
             default -> false;
@@ -114,18 +107,21 @@ final class DesignEventReplayer {
             progress.latest = timed.at();
         }
         switch (timed.event()) {
-            case DesignEvent.Begin _, DesignEvent.Freeze _, DesignEvent.Withdraw _ -> {}
+            case DesignEvent.Begin _, DesignEvent.Freeze _, DesignEvent.Withdraw _, DesignEvent.Blank _ -> {}
 
             case DesignEvent.Talk talk -> talk(talk);
+            case DesignEvent.Respond response -> {
+                progress.isLed = response.failure().isEmpty();
+                session.transcript().add(response);
+            }
 
             case DesignEvent.Estimate(String id, String text) -> {
-                progress.observations.dismiss(id);
+                progress.observations.forgetEstimate(id);
                 estimate(id, text);
             }
             case DesignEvent.Observe(Observation observation) -> observe(observation);
-            case DesignEvent.Accept _ -> accept();
-            case DesignEvent.Dismiss(String id) -> progress.observations.dismiss(id);
             case DesignEvent.Trace trace -> routes.trace(trace);
+            case DesignEvent.Relay(RouteNotes notes) -> routes.relay(notes);
             case DesignEvent.Walk(DesignEvent.Route route) ->
                 progress.stated = progress.stated.walked(route.request(), route.steps(), progress.drawing);
             case DesignEvent.Settle(Decision decision) -> routes.settle(decision);
@@ -134,16 +130,14 @@ final class DesignEventReplayer {
                 routes.sayBack();
                 session.transcript().add(Line.of(Reply.about(Move.SPEAK, ReadBack.TOPIC, words)));
             }
-            case DesignEvent.Confirm confirmed -> {
-                accept();
-                routes.confirm(confirmed);
-            }
+            case DesignEvent.Confirm confirmed -> routes.confirm(confirmed);
 
             case DesignEvent.Draw(String text) -> draw(text);
             case DesignEvent.Note(String api, String data) -> progress.written.putAll(Map.of("api", api, "data", data));
             case DesignEvent.Go(DesignPhase to) -> moveTo(to);
             case DesignEvent.Choose choice -> session.practice().hear(choice);
-            case DesignEvent.Run run -> recordRun(run);
+            case DesignEvent.Run run -> run(run);
+            case DesignEvent.Simulate simulation -> simulate(simulation);
             case DesignEvent.Next _ -> next();
             case DesignEvent.Measure measure -> progress.measure = measure;
             case DesignEvent.End ended -> progress.end = Optional.of(ended);
@@ -154,10 +148,9 @@ final class DesignEventReplayer {
 
     private void observe(Observation observation) {
         switch (observation) {
-            case Observation.Estimate estimate
-            when !session.sheet().areEstimatesFrozen() -> {
-                progress.observations.add(estimate);
-                if (estimate.evidence().counts()) {
+            case Observation.Estimate estimate -> {
+                if (!session.sheet().areEstimatesFrozen()) {
+                    progress.observations.add(estimate);
                     estimate(estimate.id(), estimate.calculation());
                 }
             }
@@ -170,15 +163,11 @@ final class DesignEventReplayer {
                 }
             }
             case Observation.Description description -> progress.observations.add(description);
-            default -> {}
         }
     }
 
-    private void accept() {
-        progress.observations.confirm().forEach(each -> estimate(each.id(), each.calculation()));
-    }
-
     private void next() {
+        progress.shown = Optional.empty();
         progress.pendingTrial = Optional.empty();
         Optional<Invariant> open = session.openInvariant();
         if (open.isPresent()) {
@@ -192,7 +181,6 @@ final class DesignEventReplayer {
 
     /// Asks about the next invariant, or else the closing question.
     private void wrapUp() {
-        progress.wrappedUp = progress.wrappedUp.or(() -> Optional.of(progress.latest));
         progress.invariant =
                 session.invariants().stream().filter(this::needsAsking).findFirst();
         interviewer.say(progress.invariant.map(it -> it.question(session)).orElse(DesignInterviewer.WRAP_UP));
@@ -221,29 +209,9 @@ final class DesignEventReplayer {
         Reply reply = talk.reply();
         progress.asked.addAll(reply.facts());
         if (talk.isMessage()) {
-            file(talk.text(), !talk.explains(), talk.covered());
+            discussion.hear(talk, session.phase(), session.scope());
         }
         session.transcript().add(talk, progress.latest);
-        boolean modelAsks = !reply.model().isEmpty()
-                && reply.help() == 0
-                && reply.words().endsWith("?")
-                && !OFFER.matcher(reply.words()).find();
-        boolean challenges = reply.move() == Move.CHALLENGE && progress.step == DesignPhase.DEEP_DIVE;
-        if (talk.explains() && (modelAsks || challenges)) {
-            discussion.awaitReply(session.scope(), session.phase(), reply.words());
-        }
-        noteProbe(reply);
-    }
-
-    private void noteProbe(Reply reply) {
-        if (reply.move() == Move.PROBE && reply.topic() instanceof Topic.Criterion criterion) {
-            discussion.probed(session.scope(), session.phase(), new Probe(criterion.id(), reply.words()));
-        }
-    }
-
-    /// Files a message under the current step and deep dive.
-    private void file(String text, boolean asks, List<String> covered) {
-        discussion.hear(text, asks, covered, session.lines().size(), session.phase(), session.scope());
     }
 
     private void estimate(String id, String text) {
@@ -262,16 +230,15 @@ final class DesignEventReplayer {
             return;
         }
         progress.drawing = text;
-        progress.current.ifPresent(dive -> discussion.drew(dive, text));
+        progress.hasEssentials |= !progress.isLed;
         progress.runs.forgetUntested();
         progress.step = Collections.max(List.of(progress.step, DesignPhase.DESIGN));
     }
 
     private void moveTo(DesignPhase to) {
         boolean movesForward = to.compareTo(progress.step) > 0;
-
         progress.pendingTrial = Optional.empty();
-
+        progress.shown = Optional.empty();
         if (to == DesignPhase.DEEP_DIVE
                 && progress.step == DesignPhase.DESIGN
                 && progress.atPeak
@@ -280,6 +247,7 @@ final class DesignEventReplayer {
             return;
         }
         progress.step = to;
+        progress.hasEssentials |= to != DesignPhase.CLARIFY;
         if (to == DesignPhase.DESIGN) {
             progress.runs.forgetUntested();
         }
@@ -299,7 +267,7 @@ final class DesignEventReplayer {
                 .anyMatch(shape -> !shape.setting("tables").isBlank());
         boolean missing = Stream.of(DesignDiscussion.API, DesignDiscussion.DATA)
                 .filter(topic -> !(drewTables && topic.equals(DesignDiscussion.DATA)))
-                .anyMatch(topic -> session.written(topic).isBlank() && !session.isCovered(topic));
+                .anyMatch(topic -> session.written(topic).isBlank());
         if (session.needsReader() && missing && discussion.dives().isEmpty()) {
             interviewer.say(
                     "If you haven't covered both your API and your tables, tell me about them before we finish.");
@@ -307,7 +275,6 @@ final class DesignEventReplayer {
     }
 
     private void askNextQuestion() {
-
         progress.current = interview.deepDives(session.level()).stream()
                 .filter(dive -> progress.runs.first(dive).isEmpty() && !progress.passed.contains(dive.id()))
                 .filter(dive -> dive.event().isPresent() || !session.isAnswered(dive))
@@ -317,34 +284,42 @@ final class DesignEventReplayer {
     }
 
     private String ask(DeepDiveQuestion dive) {
-        progress.wrappedUp = Optional.empty();
-        if (progress.observations.isDescribed(DesignDiscussion.topic(dive))) {
-            discussion.notice(DesignDiscussion.topic(dive));
-        }
-        return discussion.ask(session.fitted(dive), session.lines().size(), progress.drawing);
+        DeepDiveQuestion fitted = session.fitted(dive);
+        discussion.ask(fitted);
+        return fitted.ask();
     }
 
-    private void recordRun(DesignEvent.Run event) {
+    private void simulate(DesignEvent.Simulate event) {
+        Optional<DeepDiveQuestion> dive = interview.dive(event.dive());
+        dive.map(session::fitted).ifPresent(discussion::ask);
+        record(dive, new DiveRun(Map.of(), event.outcome(), event.unmet(), progress.latest));
+        progress.shown = Optional.of(event);
+    }
+
+    private void run(DesignEvent.Run event) {
         var run = new DiveRun(event.predicted(), event.outcome(), event.unmet(), progress.latest);
         Optional<DeepDiveQuestion> dive = interview.dive(event.dive());
+        record(dive, run);
+        progress.shown = Optional.empty();
+        dive.ifPresent(it -> {
+            boolean failed = session.results().failed(it, run);
+            interviewer.comment(it, run, failed, session.needsReader() && (failed || !session.isAnswered(it)));
+        });
+    }
+
+    /// @param dive empty for the busiest hour
+    private void record(Optional<DeepDiveQuestion> dive, DiveRun run) {
         progress.pendingTrial = Optional.empty();
         progress.lastRun = Optional.of(new DesignProgress.Version(
                 progress.drawing, progress.stated, discussion.messages().size()));
         // A run that only finds a missing part shows no numbers.
-        if (progress.frozen.isEmpty() && (dive.isPresent() || run.unmet().isEmpty())) {
-
-            progress.frozen = Optional.of(progress.snapshot());
-        }
+        progress.isFrozen |= dive.isPresent() || run.unmet().isEmpty();
         if (dive.isEmpty()) {
             progress.atPeak = Optional.of(run);
             return;
         }
         progress.runs.add(dive.get(), run, () -> session.fitted(dive.get()));
-        discussion.dropProbe(event.dive());
         progress.current = dive;
         progress.step = DesignPhase.DEEP_DIVE; // where its result is shown
-        boolean failed = session.results().failed(dive.get(), run);
-        interviewer.comment(
-                dive.get(), run, failed, session.needsReader() && (failed || !session.isAnswered(dive.get())));
     }
 }

@@ -19,7 +19,7 @@ import onsite.systemdesign.estimates.RequiredEstimates;
 import onsite.systemdesign.faults.SimulationOutcome;
 import onsite.systemdesign.session.DesignSession.DiveRun;
 
-/// Generates the interviewer's lines. The interviewer never judges free text, and never raises an objection twice.
+/// Generates the prepared lines of a guided round. They never answer free text, and never raise an objection twice.
 public final class DesignInterviewer {
     public static final String WRAP_UP =
             "Let's wrap up. What breaks first if we keep growing, and what did you give up?";
@@ -91,8 +91,7 @@ public final class DesignInterviewer {
         return interview.estimates().stream()
                 .filter(Estimate::load)
                 .anyMatch(
-                        each -> !progress.estimates.getOrDefault(each.id(), "").isBlank()
-                                || progress.observations.estimate(each.id()).isPresent());
+                        each -> !progress.estimates.getOrDefault(each.id(), "").isBlank());
     }
 
     /// Points out common estimation mistakes. Guesses get no feedback, or repeated guessing would find the answer.
@@ -117,7 +116,7 @@ public final class DesignInterviewer {
     }
 
     /// Empty if the run gives no reason to object.
-    public String objectionTo(DiveRun peak, double budget) {
+    private String objectionTo(DiveRun peak, double budget) {
         SimulationOutcome outcome = peak.outcome();
         if (!peak.unmet().isEmpty()) {
             return "Something is missing. " + peak.unmet();

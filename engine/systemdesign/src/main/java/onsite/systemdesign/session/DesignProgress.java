@@ -12,7 +12,6 @@ import java.util.Set;
 import onsite.exercise.interview.Grade;
 import onsite.systemdesign.DeepDiveQuestion;
 import onsite.systemdesign.Invariant;
-import onsite.systemdesign.RequestPathRequirement;
 import onsite.systemdesign.drawing.DiagramLayout;
 import onsite.systemdesign.routes.Decision;
 import onsite.systemdesign.routes.StatedRoutes;
@@ -44,12 +43,14 @@ final class DesignProgress {
     /// The noted settings that they agreed to in the same way.
     final Set<Decision> agreedNotes = new HashSet<>();
 
-    /// The requirements that only a model's notes meet, once a reader has rejected those.
-    List<RequestPathRequirement> unbacked = List.of();
+    /// The words from which a model took each route, by request.
+    final Map<String, List<String>> routeQuotes = new HashMap<>();
+
+    /// The model's latest run, until something else takes its place in the room.
+    Optional<DesignEvent.Simulate> shown = Optional.empty();
 
     DesignEvent.Measure measure = new DesignEvent.Measure(List.of(), Map.of());
     StatedRoutes stated = StatedRoutes.NONE;
-    Optional<Traced> traced = Optional.empty();
     Optional<DesignEvent.Trial> pendingTrial = Optional.empty();
     Optional<Version> lastRun = Optional.empty();
 
@@ -59,12 +60,21 @@ final class DesignProgress {
     final boolean isRepair;
     final boolean needsReader;
     boolean isRehearsal;
+
+    /// Whether a model's latest turn went well.
+    boolean isLed;
+
+    /// Whether the candidate has gone on without a model, which hands over the essential facts.
+    boolean hasEssentials;
+
     Instant latest;
-    Optional<Snapshot> frozen = Optional.empty();
+
+    /// Whether a simulation has shown the load, so that the estimates can't change.
+    boolean isFrozen;
+
     Optional<DiveRun> atPeak = Optional.empty();
     Optional<DeepDiveQuestion> current = Optional.empty();
     Optional<Invariant> invariant = Optional.empty();
-    Optional<Instant> wrappedUp = Optional.empty();
     Optional<DesignEvent.End> end = Optional.empty();
     Optional<Grade> guess = Optional.empty();
 
@@ -80,14 +90,4 @@ final class DesignProgress {
     ///
     /// @param messages how many the candidate had sent
     record Version(String drawing, StatedRoutes stated, int messages) {}
-
-    /// When a model last took notes on the design.
-    record Traced(String drawing, int messages, boolean examined) {}
-
-    /// The candidate's questions and estimates when they stopped counting.
-    record Snapshot(Set<String> asked, Map<String, String> estimates, Instant at) {}
-
-    Snapshot snapshot() {
-        return new Snapshot(Set.copyOf(asked), new LinkedHashMap<>(estimates), latest);
-    }
 }

@@ -5,8 +5,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.coach.session.SessionResult;
 import onsite.coach.session.SessionState;
@@ -15,7 +13,6 @@ import onsite.exercise.interview.Grade;
 import onsite.exercise.interview.Level;
 import onsite.interviewer.Line;
 import onsite.interviewer.SavedLines;
-import onsite.rubrics.Turn.Probe;
 import onsite.systemdesign.DeepDiveQuestion;
 import onsite.systemdesign.DesignInterview;
 import onsite.systemdesign.HiddenRequirement;
@@ -30,7 +27,6 @@ import onsite.systemdesign.faults.FaultFactory;
 import onsite.systemdesign.faults.SimulationOutcome;
 import onsite.systemdesign.grading.DesignMeasurement;
 import onsite.systemdesign.grading.FinalMeasurement;
-import onsite.systemdesign.routes.Decision;
 
 /// The current state of one interview, for pages and graders to read. [DesignEventReplayer] rebuilds it from the
 /// interview's [DesignEvent]s.
@@ -42,13 +38,11 @@ public final class DesignSession implements SessionState {
     private final Instant began;
     private final Level level;
     private final ScaleParameters scale;
-    private final DesignInterviewer interviewer;
     private final DesignDiscussion discussion;
     private final DesignTranscript transcript;
     private final WalkthroughQuiz practice;
     private final DesignProgress progress;
     private final List<TimedEvent<DesignEvent>> events;
-    private final SavedLines saved;
     private final CurrentDesign design;
 
     /// @param predicted the candidate's predictions, by metric name
@@ -64,7 +58,6 @@ public final class DesignSession implements SessionState {
     public DesignSession(DesignInterview interview, List<TimedEvent<DesignEvent>> events, SavedLines saved) {
         this.interview = interview;
         this.events = List.copyOf(events);
-        this.saved = saved;
         transcript = new DesignTranscript(saved);
         first = (DesignEvent.Begin) events.getFirst().event();
         began = events.getFirst().at();
@@ -72,9 +65,9 @@ public final class DesignSession implements SessionState {
         scale = interview.scale(level).with(ScaleRandomizer.read(first.numbers()));
         progress = new DesignProgress(first, began);
         design = new CurrentDesign(this, progress);
-        interviewer = new DesignInterviewer(interview, level, scale, progress, transcript);
+        var interviewer = new DesignInterviewer(interview, level, scale, progress, transcript);
 
-        discussion = new DesignDiscussion(level);
+        discussion = new DesignDiscussion();
 
         practice = new WalkthroughQuiz(
                 first.reader() ? interview.walkthrough() : List.of(),
@@ -97,11 +90,6 @@ public final class DesignSession implements SessionState {
     /// False for a pasted question.
     public boolean isSimulated() {
         return interview.isSimulated();
-    }
-
-    /// A sentence that names the parts that the open deep dive's fault hits.
-    public Optional<String> faultTargets() {
-        return discussed().flatMap(dive -> FaultWording.of(this, dive)).flatMap(FaultWording::targets);
     }
 
     /// Empty for a repair.
@@ -156,29 +144,13 @@ public final class DesignSession implements SessionState {
         return progress.needsReader;
     }
 
-    public Set<String> countedQuestions() {
-        return progress.frozen.orElseGet(progress::snapshot).asked();
-    }
-
-    /// Whether the candidate asked for a fact at any time, even too late for points.
+    /// Whether the candidate asked for a fact. A model may have given it anyway.
     public boolean hasAsked(HiddenRequirement fact) {
         return progress.asked.contains(fact.id());
     }
 
     public DesignTimeline timeline(int item) {
         return new DesignTimeline(this, events, item);
-    }
-
-    public Instant frozenAt() {
-        return progress.frozen.orElseGet(progress::snapshot).at();
-    }
-
-    /// The same interview without these settings, and with these final outcomes.
-    public DesignSession without(List<Decision> settings, Map<String, SimulationOutcome> outcomes) {
-        var plain = new DesignSession(interview, events, saved);
-        plain.progress.stated = progress.stated.without(settings::contains);
-        plain.progress.measure = new DesignEvent.Measure(List.of(), outcomes);
-        return plain;
     }
 
     public CurrentDesign design() {
@@ -198,24 +170,21 @@ public final class DesignSession implements SessionState {
         return first.groundwork();
     }
 
+    public ModelResponses responses() {
+        return new ModelResponses(events);
+    }
+
+    /// The latest run that a model asked for, until the candidate moves on by themselves.
+    public Optional<DesignEvent.Simulate> shownRun() {
+        return progress.shown;
+    }
+
     public ReadBack review() {
         return new ReadBack(this, progress);
     }
 
     public Observations observations() {
         return progress.observations;
-    }
-
-    /// Whether the candidate has dealt with a topic in words.
-    public boolean isCovered(String topic) {
-        return discussion.noticed(topic)
-                || progress.observations.description(topic).isPresent();
-    }
-
-    int countExplanations() {
-        return (int) discussion.messages().stream()
-                .filter(message -> !message.asks())
-                .count();
     }
 
     /// The outcomes of the [FinalMeasurement]; empty until the interview has ended.
@@ -256,16 +225,6 @@ public final class DesignSession implements SessionState {
         return progress.step;
     }
 
-    /// The candidate's messages that came from speech recognition.
-    public Set<String> transcribed() {
-        return events.stream()
-                .map(TimedEvent::event)
-                .flatMap(event -> event instanceof DesignEvent.Talk talk && talk.transcribed()
-                        ? Stream.of(talk.text())
-                        : Stream.empty())
-                .collect(Collectors.toSet());
-    }
-
     public List<Line> lines() {
         return transcript.all().lines();
     }
@@ -283,20 +242,11 @@ public final class DesignSession implements SessionState {
     }
 
     /// The phase that a message belongs to now.
-    DesignPhase phase() {
+    public DesignPhase phase() {
         if (openInvariant().isPresent()) {
             return DesignPhase.DEEP_DIVE;
         }
         return isWrappingUp() ? DesignPhase.WRAP_UP : progress.step;
-    }
-
-    /// The next follow-up question in the current deep dive or step.
-    public Optional<Probe> nextProbe(Set<String> alsoCovered, Optional<Probe> proposed, int limit) {
-        return discussion.nextProbe(scope(), phase(), alsoCovered, proposed, limit);
-    }
-
-    public DesignInterviewer interviewer() {
-        return interviewer;
     }
 
     /// The facts that the candidate asked for, or was told anyway.
@@ -305,7 +255,7 @@ public final class DesignSession implements SessionState {
                 .filter(fact -> !fact.confirmed().isBlank())
                 .filter(fact -> isRepair()
                         || progress.asked.contains(fact.id())
-                        || fact.essential() && progress.step != DesignPhase.CLARIFY)
+                        || (fact.essential() && progress.hasEssentials))
                 .toList();
     }
 
@@ -355,14 +305,7 @@ public final class DesignSession implements SessionState {
 
     /// The deep dives that were asked, as they were worded.
     public List<DeepDiveQuestion> askedDives() {
-        return discussion.dives().stream()
-                .map(DesignDiscussion.AskedDive::wording)
-                .toList();
-    }
-
-    /// Whether a model noticed that the candidate dealt with a deep dive before it was asked.
-    public boolean covered(DeepDiveQuestion dive) {
-        return discussion.noticed(DesignDiscussion.topic(dive));
+        return discussion.dives();
     }
 
     public boolean isWrappingUp() {

@@ -6,12 +6,14 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import onsite.coach.session.TimedEvent;
 import onsite.debrief.Moment;
 import onsite.debrief.Timeline;
@@ -28,9 +30,17 @@ import onsite.systemdesign.drawing.DrawingDescription;
 public record DesignTimeline(DesignSession session, List<TimedEvent<DesignEvent>> events, int item) {
     private record Field(String heading, String text) {}
 
-    /// The conversation and each version of the drawing, the notes and the estimates, from first to last.
+    /// The conversation, a model's runs, and each version of the drawing, the notes and the estimates, in order.
     public Timeline all() {
         SortedMap<Integer, List<Entry>> byEvent = work();
+        for (int i = 0; i < events.size(); i++) {
+            if (events.get(i).event() instanceof DesignEvent.Simulate run) {
+                byEvent.put(
+                        i,
+                        new ArrayList<>(List.of(
+                                new Entry(Kind.RESULT, moment(events.get(i).at()), run.report()))));
+            }
+        }
         for (int i = 0; i < session.lines().size(); i++) {
             byEvent.computeIfAbsent(session.transcript().position(i), _ -> new ArrayList<>())
                     .add(line(i));
@@ -106,6 +116,18 @@ public record DesignTimeline(DesignSession session, List<TimedEvent<DesignEvent>
         };
     }
 
+    /// The drawing, the notes and the estimates as they are now; empty if there are none.
+    public String currentWork() {
+        Map<String, String> latest = new LinkedHashMap<>();
+        events.stream()
+                .flatMap(each -> fields(each.event()).stream())
+                .forEach(field -> latest.put(field.heading(), field.text().strip()));
+        return latest.entrySet().stream()
+                .filter(field -> !field.getValue().isEmpty())
+                .map(field -> field.getKey() + field.getValue())
+                .collect(Collectors.joining("\n"));
+    }
+
     private static Field drawing(String board) {
         return new Field("Drawing:\n", DrawingDescription.of(DiagramLayout.without(board)));
     }
@@ -140,7 +162,7 @@ public record DesignTimeline(DesignSession session, List<TimedEvent<DesignEvent>
     /// These belong to the event before them.
     private static boolean isNote(DesignEvent event) {
         return event instanceof DesignEvent.Observe
-                || event instanceof DesignEvent.Accept
+                || event instanceof DesignEvent.Blank
                 || event instanceof DesignEvent.Freeze;
     }
 

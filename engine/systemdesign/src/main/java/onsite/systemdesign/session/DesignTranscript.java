@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import onsite.interviewer.CountedHelp;
 import onsite.interviewer.Line;
+import onsite.interviewer.Move;
 import onsite.interviewer.Reply;
 import onsite.interviewer.SaidLine;
 import onsite.interviewer.SavedLines;
@@ -16,8 +17,9 @@ import onsite.interviewer.Transcript;
 
 /// The lines of an interview, and the help in them.
 ///
-/// A [DesignEvent.Talk] holds its own words. What the interviewer says about any other event is worked out once, and
-/// is [#unsaved] until the caller has stored it. From then on, the stored lines take its place.
+/// A [DesignEvent.Talk] and a [DesignEvent.Respond] hold their own words. What the interviewer says about any other
+/// event is worked out once, and is [#unsaved] until the caller has stored it. From then on, the stored lines take its
+/// place.
 public final class DesignTranscript {
     private final List<Line> lines = new ArrayList<>();
 
@@ -26,6 +28,7 @@ public final class DesignTranscript {
 
     private final List<Help> help = new ArrayList<>();
     private final CountedHelp counted = new CountedHelp();
+    private final List<Failure> failures = new ArrayList<>();
     private final SavedLines saved;
     private final List<SaidLine> unsaved = new ArrayList<>();
 
@@ -36,6 +39,8 @@ public final class DesignTranscript {
 
     /// @param counts whether it costs like a hint
     public record Help(String words, Instant at, boolean nudge, boolean counts) {}
+
+    private record Failure(int line, String sentence) {}
 
     DesignTranscript(SavedLines saved) {
         this.saved = saved;
@@ -69,22 +74,32 @@ public final class DesignTranscript {
     void add(DesignEvent.Talk talk, Instant at) {
         Reply reply = talk.reply();
         if (talk.isMessage()) {
-            add(Line.candidate(talk.text(), reply));
+            add(Line.candidate(talk.text()));
         }
         Line line = Line.of(reply, " ");
         if (!line.words().isEmpty()) {
             add(line);
-        } else if (!talk.isMessage()) {
-            finishSpeech();
         }
         if (reply.help() > 0) {
             help.add(new Help(reply.words(), at, reply.help() == Reply.NUDGE, counted.add(reply)));
         }
     }
 
-    /// The interviewer heard the candidate out, and had nothing to say.
-    private void finishSpeech() {
-        all().unfinished().ifPresent(line -> lines.set(lines.size() - 1, Line.candidate(line.words())));
+    void add(DesignEvent.Respond response) {
+        if (!response.words().isEmpty()) {
+            add(Line.of(Reply.of(Move.SPEAK, response.words()).by(response.model())));
+        }
+        if (!response.failure().isEmpty()) {
+            failures.add(new Failure(lines.size() - 1, response.failure()));
+        }
+    }
+
+    /// Why the model didn't reply after the line with this index, as sentences.
+    public List<String> failuresAfter(int line) {
+        return failures.stream()
+                .filter(each -> each.line() == line)
+                .map(Failure::sentence)
+                .toList();
     }
 
     /// The position of the event at which the line with this index was said.

@@ -1,18 +1,15 @@
 package onsite.systemdesign.session;
 
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import onsite.interviewer.Observation;
 import onsite.systemdesign.estimates.CalculationStep;
 import onsite.systemdesign.estimates.Estimate;
 import onsite.systemdesign.estimates.EstimateGrader;
-import onsite.systemdesign.estimates.EstimateReading;
 import onsite.systemdesign.estimates.Quantity;
 import onsite.systemdesign.estimates.RequiredEstimates;
 
-/// The estimates of one interview: what the candidate entered or said, and how much of it counts.
+/// The estimates of one interview: what the candidate entered, and how much of it counts.
 public final class EstimateSheet {
 
     private final DesignSession session;
@@ -25,39 +22,27 @@ public final class EstimateSheet {
 
     /// Grades the candidate's estimates, as far as they can be evaluated.
     public List<EstimateGrader.Grade> grades() {
-        return EstimateGrader.ofTexts(
-                session.interview(),
-                session.scale(),
-                EstimateReading.calculations(session.interview(), progress.estimates));
+        return EstimateGrader.ofTexts(session.interview(), session.scale(), progress.estimates);
     }
 
     /// The steps in an estimate's field, as they're graded.
     ///
     /// @param names the results of earlier estimates
     public List<CalculationStep> steps(Estimate estimate, Map<String, Quantity> names) {
-        return EstimateReading.of(progress.estimates.getOrDefault(estimate.id(), ""), estimate, names)
-                .steps(names);
+        return CalculationStep.steps(progress.estimates.getOrDefault(estimate.id(), ""), names);
     }
 
     public RequiredEstimates groundwork(Map<String, String> texts) {
-        return RequiredEstimates.of(
-                session.interview(),
-                session.scale(),
-                EstimateReading.calculations(session.interview(), texts),
-                session.needsGroundwork());
+        return RequiredEstimates.of(session.interview(), session.scale(), texts, session.needsGroundwork());
     }
 
     public RequiredEstimates groundwork() {
-        return groundwork(countedEstimates());
+        return groundwork(progress.estimates);
     }
 
     /// Whether a simulation has shown the load, so that an estimate would come too late.
     public boolean areEstimatesFrozen() {
-        return progress.frozen.isPresent();
-    }
-
-    public Map<String, String> countedEstimates() {
-        return progress.frozen.orElseGet(progress::snapshot).estimates();
+        return progress.isFrozen;
     }
 
     /// The candidate's calculations, by estimate id.
@@ -65,35 +50,11 @@ public final class EstimateSheet {
         return Collections.unmodifiableMap(progress.estimates);
     }
 
-    /// The same, with those that are only proposed.
-    public Map<String, String> heardEstimates() {
-        var all = new LinkedHashMap<>(progress.estimates);
-        progress.observations.proposedEstimates().forEach(each -> all.put(each.id(), each.calculation()));
-        return all;
-    }
-
-    public boolean hasAllEstimates() {
-        return missingEstimates().isEmpty();
-    }
-
-    /// The estimates that would earn a point, and that the interviewer hasn't heard.
+    /// The main estimates whose fields are empty.
     public List<Estimate> missingEstimates() {
         return session.interview().estimates().stream()
                 .filter(each -> session.interview().counts(each)
-                        && heardEstimates().getOrDefault(each.id(), "").isBlank())
+                        && progress.estimates.getOrDefault(each.id(), "").isBlank())
                 .toList();
-    }
-
-    /// An estimate's result, such as `7,083/s`; empty if the calculation has none.
-    public String resultOf(Observation.Estimate heard) {
-        return session.interview().estimates().stream()
-                .filter(each -> each.id().equals(heard.id()))
-                .flatMap(each ->
-                        EstimateReading.of(heard.calculation(), each, Map.of())
-                                .result(Map.of())
-                                .map(each::words)
-                                .stream())
-                .findFirst()
-                .orElse("");
     }
 }

@@ -2,7 +2,6 @@ package onsite.systemdesign.session;
 
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -10,22 +9,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import onsite.interviewer.Evidence;
 import onsite.interviewer.Move;
-import onsite.interviewer.Observation;
 import onsite.interviewer.Reply;
 import onsite.interviewer.Topic;
-import onsite.rubrics.Exchange;
-import onsite.rubrics.RouteRequest;
-import onsite.systemdesign.DesignInterview;
 import onsite.systemdesign.RequestPathRequirement;
 import onsite.systemdesign.RequestType;
-import onsite.systemdesign.conversation.DesignTurns;
-import onsite.systemdesign.drawing.DiagramShapeExtractor;
 import onsite.systemdesign.estimates.Estimate;
 import onsite.systemdesign.routes.DataFlow;
 import onsite.systemdesign.routes.Decision;
 import onsite.systemdesign.routes.DrawnArrows;
+import onsite.systemdesign.routes.Evidence;
 import onsite.systemdesign.routes.OpenQuestion;
 import onsite.systemdesign.routes.OpenQuestions;
 import onsite.systemdesign.routes.ResultAssumptions;
@@ -33,7 +26,8 @@ import onsite.systemdesign.routes.RouteStep;
 import onsite.systemdesign.routes.RouteWording;
 import onsite.systemdesign.routes.UnderstoodDesign;
 import onsite.systemdesign.session.DesignEvent.Trial;
-/// Before a simulation, the interviewer says the design back, and asks about what's still open.
+/// Says the design back, and asks about what's still open: before a guided round's simulations, and before the final
+/// one of any round.
 
 public final class ReadBack {
     public static final Topic TOPIC = new Topic.Instruction("review");
@@ -53,45 +47,14 @@ public final class ReadBack {
         return progress.pendingTrial;
     }
 
-    /// Whether the candidate has drawn or explained something since a model last took notes.
-    public boolean needsNotes() {
-        int explanations = now.countExplanations();
-        return explanations > 0
-                && now.design().understood().isPresent()
-                && progress.traced
-                        .filter(it -> it.drawing().equals(now.drawing()) && it.messages() == explanations)
-                        .isEmpty();
-    }
-
-    public RouteRequest request() {
-        DesignInterview interview = now.interview();
-        Map<String, String> requests = new HashMap<>();
-        for (RequestType type : interview.requests()) {
-            // The others would suggest how the design should work.
-            requests.put(
-                    type.id(),
-                    type.needs().stream()
-                            .findFirst()
-                            .map(RequestPathRequirement::says)
-                            .orElse(""));
-        }
-        DrawnArrows drawn = DrawnArrows.of(now.drawing());
-        List<Exchange> conversation = DesignTurns.conversation(now, "").stream()
-                .filter(each -> !each.candidate().isBlank())
-                .toList();
-        return new RouteRequest(
-                interview.problem(),
-                requests,
-                interview.given(),
-                DiagramShapeExtractor.names(now.drawing()),
-                drawn.forModel(),
-                conversation,
-                now.transcribed());
-    }
-
     /// The questions for the simulation that's pending, or else for the one that would come next.
     public List<OpenQuestion> questions() {
         return questions(pending().orElse(now.results().takesPredictions() ? Trial.FAULT : Trial.PEAK));
+    }
+
+    /// Those about the peak, and about the open deep dive's fault, whether it has run or not.
+    public List<OpenQuestion> openQuestions() {
+        return questions(Trial.FAULT);
     }
 
     private List<OpenQuestion> questions(Trial trial) {
@@ -113,10 +76,6 @@ public final class ReadBack {
                 : questions(Trial.FAULT).stream()
                         .filter(question -> progress.skipped.contains(question.id()))
                         .toList();
-    }
-
-    public boolean hasQuestion() {
-        return asking().isPresent();
     }
 
     /// The one that the interviewer is waiting for.
@@ -147,15 +106,8 @@ public final class ReadBack {
         if (now.design().understood().isEmpty()) {
             return false;
         }
-        boolean hasProposals = !now.observations().proposedEstimates().isEmpty()
-                && !now.sheet().areEstimatesFrozen();
-        boolean isTrusted = !progress.confirmedRoutes.isEmpty()
-                && progress.traced
-                        .filter(it -> it.examined() && it.drawing().equals(now.drawing()))
-                        .isPresent();
-        boolean hasGuesses = !isTrusted
-                && (!changedRoutes().isEmpty() || !proposedDecisions().isEmpty());
-        return hasProposals || hasGuesses || unasked(trial).findAny().isPresent();
+        boolean hasGuesses = !changedRoutes().isEmpty() || !proposedDecisions().isEmpty();
+        return hasGuesses || unasked(trial).findAny().isPresent();
     }
 
     private List<Decision> proposedDecisions() {
@@ -168,27 +120,18 @@ public final class ReadBack {
     /// Says back what's new, and then asks.
     public DesignEvent.Review begin(Trial trial) {
         List<String> sentences = new ArrayList<>(List.of(sayBack()));
-        if (!now.sheet().areEstimatesFrozen() && !now.isRepair()) {
-            now.observations().proposedEstimates().forEach(each -> sentences.add(readBack(each)));
-            if (progress.confirmedRoutes.isEmpty()
-                    && !now.sheet().missingEstimates().isEmpty()) {
-                sentences.add("If you want to estimate %s, do that before I run it."
-                        .formatted(now.sheet().missingEstimates().stream()
-                                .map(each -> "“" + each.label() + "”")
-                                .collect(Collectors.joining(" or "))));
-            }
+        List<Estimate> missing = now.sheet().missingEstimates();
+        if (!now.sheet().areEstimatesFrozen()
+                && !now.isRepair()
+                && progress.confirmedRoutes.isEmpty()
+                && !missing.isEmpty()) {
+            sentences.add("If you want to enter an estimate for %s, do that before I run it."
+                    .formatted(missing.stream()
+                            .map(each -> "“" + each.label() + "”")
+                            .collect(Collectors.joining(" or "))));
         }
         sentences.add(unasked(trial).findFirst().map(OpenQuestion::ask).orElse(IS_RIGHT));
         return new DesignEvent.Review(trial, String.join("\n", sentences).strip());
-    }
-
-    private String readBack(Observation.Estimate heard) {
-        String label = now.interview().estimates().stream()
-                .filter(each -> each.id().equals(heard.id()))
-                .map(Estimate::label)
-                .findFirst()
-                .orElse("");
-        return "I have %s for “%s.”".formatted(now.sheet().resultOf(heard), label);
     }
 
     /// The routes and settings that the candidate hasn't gone on with yet; empty if there are none.
@@ -240,7 +183,7 @@ public final class ReadBack {
                                     .findFirst()
                                     .orElseThrow())));
         });
-        sentences.add(asking().map(OpenQuestion::ask).orElse("If the rest is right, I'll run it. Shall I?"));
+        sentences.add(asking().map(OpenQuestion::ask).orElse("If the rest is right, run it."));
         return Reply.about(Move.SPEAK, TOPIC, String.join("\n", sentences));
     }
 

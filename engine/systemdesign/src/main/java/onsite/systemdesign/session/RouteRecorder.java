@@ -3,8 +3,9 @@ package onsite.systemdesign.session;
 import java.util.List;
 import java.util.Optional;
 import onsite.debrief.Quotes;
-import onsite.interviewer.Evidence;
 import onsite.systemdesign.routes.Decision;
+import onsite.systemdesign.routes.Evidence;
+import onsite.systemdesign.routes.RouteNotes;
 import onsite.systemdesign.routes.StatedRoutes;
 
 /// Records what the candidate has said, corrected and confirmed about their design.
@@ -15,11 +16,21 @@ record RouteRecorder(DesignSession session, DesignProgress progress) {
     void trace(DesignEvent.Trace trace) {
         StatedRoutes before = progress.stated;
         progress.stated = before.noted(trace.notes(), trace.source(), progress.drawing);
-        progress.traced = Optional.of(new DesignProgress.Traced(
-                progress.drawing, session.countExplanations(), trace.source() == Evidence.Source.NOTED));
         if (progress.stated.decisions().stream().anyMatch(each -> wasOverlooked(each, before))) {
             strikeFailedRun();
         }
+    }
+
+    void relay(RouteNotes notes) {
+        progress.stated = progress.stated.amended(notes, progress.drawing);
+        notes.routes()
+                .forEach((request, steps) -> progress.routeQuotes.put(
+                        request,
+                        steps.stream()
+                                .map(RouteNotes.Step::quote)
+                                .filter(quote -> !quote.isEmpty())
+                                .distinct()
+                                .toList()));
     }
 
     /// Whether the candidate had said it before the run, and the notes didn't have it.
@@ -42,8 +53,9 @@ record RouteRecorder(DesignSession session, DesignProgress progress) {
                 .anyMatch(old -> old.evidence().source() == Evidence.Source.NOTED
                         && old.subject().overlaps(decision.subject())
                         && !old.value().equals(decision.value()));
+        boolean wasOverlooked = wasOverlooked(decision, progress.stated);
         progress.stated = progress.stated.with(decision);
-        if (correctsNote && decision.evidence().equals(Evidence.ENTERED)) {
+        if (wasOverlooked || (correctsNote && decision.evidence().equals(Evidence.ENTERED))) {
             strikeFailedRun();
         }
     }

@@ -1,11 +1,9 @@
 /// The state of one interview. It's event-sourced: [DesignEventReplayer] builds a [DesignSession] from its
-/// [DesignEvent]s,
-/// and the [DesignInterviewer] comments on them.
+/// [DesignEvent]s, and in a guided round, the [DesignInterviewer] comments on them.
 ///
-/// A session has an [EstimateSheet], a [CurrentDesign], [DiveResults], the interviewer's [Observations] and a
-/// [DesignTranscript]. [DesignDiscussion] tracks what each message was about, and [ReadBack] has the candidate confirm
-/// the
-/// design before it runs.
+/// A session has an [EstimateSheet], a [CurrentDesign], [DiveResults] and a [DesignTranscript]. [ModelResponses] knows
+/// when it's a model's turn, [DesignDiscussion] tracks what was open during each message, and [ReadBack] has the
+/// candidate confirm the design.
 @NullMarked
 package onsite.systemdesign.session;
 

@@ -4,6 +4,7 @@ import static onsite.systemdesign.Facts.ceiling;
 import static onsite.systemdesign.Facts.fact;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -18,6 +19,7 @@ import onsite.systemdesign.faults.CandidateDesign;
 import onsite.systemdesign.faults.DesignSimulator;
 import onsite.systemdesign.faults.SimulationOutcome;
 import onsite.systemdesign.grading.DesignMeasurement;
+import onsite.systemdesign.session.DesignEvent;
 import onsite.systemdesign.session.DesignEvent.Trial;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -102,9 +104,9 @@ class DataFlowTest {
         Candidate candidate = new Candidate("url-shortener")
                 .draws(Board.of("API > Links DB", "API > Reads DB").text())
                 .says("The API saves to the Links DB, and clicks come from the Reads DB.")
-                .isTraced("""
-                        {'routes': {'create': [{'from': 'API', 'to': 'Links DB', 'writes': ['link']}],
-                          'click': [{'from': 'API', 'to': 'Reads DB', 'reads': ['link'], 'given': true}]}}""");
+                .isRelayed("""
+                        {'routes': {'create': [{'from': 'API', 'to': 'Links DB', 'writes': true}],
+                          'click': [{'from': 'API', 'to': 'Reads DB', 'reads': true, 'given': true}]}}""");
         assertThat(problem(candidate).orElseThrow()).contains("Nothing carries the data of “create” requests");
     }
 
@@ -113,10 +115,10 @@ class DataFlowTest {
         Candidate candidate = new Candidate("url-shortener")
                 .draws(Board.of("API > Links DB", "API > Reads DB").text())
                 .says("The Links DB replicates to the Reads DB.")
-                .isTraced("""
-                        {'routes': {'create': [{'from': 'API', 'to': 'Links DB', 'writes': ['link']}],
-                          'click': [{'from': 'API', 'to': 'Reads DB', 'reads': ['link']}],
-                          'background': [{'from': 'Links DB', 'to': 'Reads DB', 'writes': ['link'], 'quote': 'replicates to the Reads DB'}]}}""");
+                .isRelayed("""
+                        {'routes': {'create': [{'from': 'API', 'to': 'Links DB', 'writes': true}],
+                          'click': [{'from': 'API', 'to': 'Reads DB', 'reads': true}],
+                          'background': [{'from': 'Links DB', 'to': 'Reads DB', 'writes': true, 'quote': 'replicates to the Reads DB'}]}}""");
         assertThat(problem(candidate)).isEmpty();
     }
 
@@ -137,10 +139,10 @@ class DataFlowTest {
                 .draws(Board.of("Suggest API", "Logs bucket > Builder workers > Suggest API")
                         .text())
                 .says("A job builds the prefixes from the logs, and the API keeps them in memory.")
-                .isTraced("""
-                        {'routes': {'suggest': [{'from': 'Clients', 'to': 'Suggest API', 'reads': ['prefixes']}],
-                          'background': [{'from': 'Builder workers', 'to': 'Logs bucket', 'reads': ['logs'], 'given': true},
-                            {'from': 'Builder workers', 'to': 'Suggest API', 'writes': ['prefixes']}]}}""");
+                .isRelayed("""
+                        {'routes': {'suggest': [{'from': 'Clients', 'to': 'Suggest API', 'reads': true}],
+                          'background': [{'from': 'Builder workers', 'to': 'Logs bucket', 'reads': true, 'given': true},
+                            {'from': 'Builder workers', 'to': 'Suggest API', 'writes': true}]}}""");
         CandidateDesign design = candidate.now().design().drawn((_, _) -> {}).orElseThrow();
         assertThat(design.unmet())
                 .extracting(RequestPathRequirement::says)
@@ -158,13 +160,26 @@ class DataFlowTest {
                 .draws(Board.of("API > Catalog DB > Job > Search index", "API > Search index")
                         .text())
                 .says("The job reads the catalog now and then.")
-                .isTraced("""
-                        {'routes': {'change': [{'from': 'API', 'to': 'Catalog DB', 'writes': ['product']}],
-                          'background': [{'from': 'Job', 'to': 'Catalog DB', 'reads': ['product'], 'everySeconds': {'value': %d, 'quote': 'now and then'}},
-                            {'from': 'Job', 'to': 'Search index', 'writes': ['product']}]}}""".formatted(seconds));
+                .isRelayed("""
+                        {'routes': {'change': [{'from': 'API', 'to': 'Catalog DB', 'writes': true}],
+                          'background': [{'from': 'Job', 'to': 'Catalog DB', 'reads': true},
+                            {'from': 'Job', 'to': 'Search index', 'writes': true}]},
+                         'settings': [{'name': 'period', 'from': 'Job', 'to': 'Catalog DB', 'value': %d, 'quote': 'now and then'}]}""".formatted(seconds));
         assertThat(candidate.now().design().drawn((_, _) -> {}).orElseThrow().unmet().stream()
                         .noneMatch(need -> need.says().equals("A product change reaches the index")))
                 .isEqualTo(isInTime);
+    }
+
+    private static RouteNotes.Step write(String beforeReply, String quote) {
+        return new RouteNotes.Step(
+                "API",
+                "DB",
+                false,
+                true,
+                false,
+                false,
+                "",
+                Map.of("beforeReply", new RouteNotes.Quoted(beforeReply, quote)));
     }
 
     @Test
@@ -172,10 +187,16 @@ class DataFlowTest {
         Candidate candidate = new Candidate("url-shortener")
                 .draws(Board.of("API > DB").text())
                 .says("I reserve the code first, and mark it as scanned afterward.")
-                .isTraced("""
-                        {'routes': {'create': [
-                          {'from': 'API', 'to': 'DB', 'writes': ['link'], 'beforeReply': {'value': true, 'quote': 'reserve the code first'}},
-                          {'from': 'API', 'to': 'DB', 'writes': ['link'], 'beforeReply': {'value': false, 'quote': 'as scanned afterward'}}]}}""");
+                .does(new DesignEvent.Trace(
+                        new RouteNotes(
+                                Map.of(),
+                                Map.of(
+                                        "create",
+                                        List.of(
+                                                write("true", "reserve the code first"),
+                                                write("false", "as scanned afterward"))),
+                                Map.of()),
+                        Evidence.Source.NOTED));
         assertThat(problem(candidate)).isEmpty();
     }
 
@@ -185,14 +206,14 @@ class DataFlowTest {
                 .draws(Board.of("LB > Chat service > DB", "LB > WS gateway > Chat service > Kafka > Workers > Redis")
                         .text())
                 .says("Without Redis, the workers tell every gateway.")
-                .isTraced("""
+                .isRelayed("""
                         {'routes': {
-                          'history': [{'from': 'LB', 'to': 'Chat service'}, {'from': 'Chat service', 'to': 'DB', 'reads': ['message']}],
+                          'history': [{'from': 'LB', 'to': 'Chat service'}, {'from': 'Chat service', 'to': 'DB', 'reads': true}],
                           'send': [{'from': 'LB', 'to': 'WS gateway'}, {'from': 'WS gateway', 'to': 'Chat service'},
-                            {'from': 'Chat service', 'to': 'DB', 'writes': ['message']}, {'from': 'Chat service', 'to': 'Kafka', 'writes': ['message']},
-                            {'from': 'Workers', 'to': 'Kafka', 'reads': ['message']},
-                            {'from': 'Workers', 'to': 'Redis', 'reads': ['presence'], 'given': true,
-                             'onFailure': {'value': 'fallback WS gateway', 'quote': 'tell every gateway'}}]}}""");
+                            {'from': 'Chat service', 'to': 'DB', 'writes': true}, {'from': 'Chat service', 'to': 'Kafka', 'writes': true},
+                            {'from': 'Workers', 'to': 'Kafka', 'reads': true},
+                            {'from': 'Workers', 'to': 'Redis', 'reads': true, 'given': true}]},
+                         'settings': [{'name': 'on-failure', 'from': 'Workers', 'to': 'Redis', 'value': 'fallback WS gateway', 'quote': 'tell every gateway'}]}""");
         assertThat(problem(candidate)).isEmpty();
     }
 

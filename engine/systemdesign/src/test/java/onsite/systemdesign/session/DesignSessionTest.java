@@ -7,13 +7,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import onsite.debrief.Fact;
-import onsite.interviewer.Move;
 import onsite.systemdesign.Candidate;
 import onsite.systemdesign.DeepDiveQuestion;
 import onsite.systemdesign.MetricFormat;
 import onsite.systemdesign.faults.SimulationOutcome;
 import onsite.systemdesign.grading.DesignMeasurement;
 import onsite.systemdesign.grading.PredictionComparison;
+import onsite.systemdesign.interviewing.DesignProbes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -90,7 +90,7 @@ class DesignSessionTest {
     }
 
     @Test
-    void aSkippedQuestionIsntAskedAgainAndAnExplanationGetsTwoProbesButNoVerdict() {
+    void aSkippedQuestionIsntAskedAgainAndAnExplanationGetsProbesButNoVerdict() {
         candidate.prepares();
         finishes(DESIGN.formatted(6, 2));
         for (int i = 0; i < 3; i++) {
@@ -98,10 +98,13 @@ class DesignSessionTest {
         }
         DeepDiveQuestion dive = candidate.now().current().orElseThrow();
         candidate.says("Random codes never collide.");
-        assertThat(candidate.heard()).isEqualTo("Take one request. What should happen to it, step by step?");
+        assertThat(candidate.heard()).as("nobody replies").isEqualTo("Random codes never collide.");
         assertThat(candidate.now().answer(dive)).isEqualTo("Random codes never collide.");
-        assertThat(candidate.says("There are so many.").heard()).isEqualTo("What does that cost you?");
-        assertThat(candidate.says("Nothing.").now().lines().getLast().move()).isEqualTo(Move.CLOSE);
+        for (int i = 0; i < 4; i++) {
+            candidate.does(DesignEvent.Talk.unprompted(
+                    new DesignProbes(candidate.now()).next().orElseThrow()));
+        }
+        assertThat(new DesignProbes(candidate.now()).next()).isEmpty();
         assertThat(candidate.now().lines()).noneMatch(line -> line.words().contains(dive.strong()));
     }
 

@@ -7,15 +7,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import onsite.coach.memory.Rating;
 import onsite.debrief.Fact;
 import onsite.debrief.Timeline;
-import onsite.rubrics.TurnRequest;
 import onsite.simulation.design.ComponentKind;
 import onsite.systemdesign.Board;
 import onsite.systemdesign.Candidate;
 import onsite.systemdesign.DeepDiveQuestion;
-import onsite.systemdesign.conversation.DesignTurns;
 import onsite.systemdesign.drawing.DiagramEditor;
 import onsite.systemdesign.faults.SimulationOutcome;
 import onsite.systemdesign.grading.DesignMeasurement;
@@ -41,13 +40,17 @@ class ReadBackTest {
     private static final String NOTES = """
             {'routes': {
               'click': [{'from': 'Clients', 'to': 'API Gateway'}, {'from': 'API Gateway', 'to': 'Click Processor'},
-                {'from': 'Click Processor', 'to': 'Redis dedup', 'reads': ['id'], 'writes': ['id'] %s},
-                {'from': 'Click Processor', 'to': 'Kafka', 'writes': ['click'], 'beforeReply': {'value': true, 'quote': 'only after Kafka acknowledges'}},
-                {'from': 'Flink', 'to': 'Kafka', 'reads': ['click']},
-                {'from': 'Flink', 'to': 'ClickHouse', 'writes': ['counts'], 'batched': {'value': true, 'quote': 'rolls up before writing'}}],
+                {'from': 'Click Processor', 'to': 'Redis dedup', 'reads': true, 'writes': true},
+                {'from': 'Click Processor', 'to': 'Kafka', 'writes': true},
+                {'from': 'Flink', 'to': 'Kafka', 'reads': true},
+                {'from': 'Flink', 'to': 'ClickHouse', 'writes': true}],
               'report': [{'from': 'Clients', 'to': 'API Gateway'}, {'from': 'API Gateway', 'to': 'Analytics Service'},
-                {'from': 'Analytics Service', 'to': 'ClickHouse', 'reads': ['counts']}]}}""";
-    private static final String FAILS_OPEN = ", 'onFailure': {'value': 'skip', 'quote': 'we fail open'}";
+                {'from': 'Analytics Service', 'to': 'ClickHouse', 'reads': true}]},
+             'settings': [
+              {'name': 'before-reply', 'from': 'Click Processor', 'to': 'Kafka', 'value': true, 'quote': 'only after Kafka acknowledges'},
+              {'name': 'batched', 'from': 'Flink', 'to': 'ClickHouse', 'value': true, 'quote': 'rolls up before writing'} %s]}""";
+    private static final String FAILS_OPEN =
+            ", {'name': 'on-failure', 'from': 'Click Processor', 'to': 'Redis dedup', 'value': 'skip', 'quote': 'we fail open'}";
 
     private static Board clicks() {
         return Board.of(
@@ -109,7 +112,7 @@ class ReadBackTest {
                 .contains("writes to Kafka. From there,")
                 .endsWith("Does the caller get its answer before or after Kafka has the data?");
 
-        candidate.says(WORDS).isTraced(NOTES.formatted(""));
+        candidate.says(WORDS).isRelayed(NOTES.formatted(""));
         assertThat(candidate.now().review().questions())
                 .extracting(it -> it.subject().name())
                 .doesNotContain(Decision.Name.BEFORE_REPLY);
@@ -142,7 +145,7 @@ class ReadBackTest {
     void theBottleneckIsTheBusiestPartOnTheBoardEvenIfOnsiteSizedIt() {
         Candidate candidate = drawing(labeled().sized("ClickHouse", 400))
                 .says(WORDS)
-                .isTraced(NOTES.formatted(""))
+                .isRelayed(NOTES.formatted(""))
                 .reviews(Trial.PEAK, Map.of());
         DeepDiveQuestion growth = candidate.now().interview().deepDives().stream()
                 .filter(DeepDiveQuestion::isGrowth)
@@ -172,7 +175,7 @@ class ReadBackTest {
 
     @Test
     void failingOpenInWordsReachesTheSimulator() {
-        Candidate silent = atDeadCache(drawing(labeled()).says(WORDS).isTraced(NOTES.formatted("")));
+        Candidate silent = atDeadCache(drawing(labeled()).says(WORDS).isRelayed(NOTES.formatted("")));
         assertThat(silent.now().review().questions())
                 .extracting(OpenQuestion::ask)
                 .contains("What does Click Processor do if Redis dedup doesn't answer?");
@@ -180,46 +183,52 @@ class ReadBackTest {
                 .isTrue();
         assertThat(silent.now().fitted(deadCache(silent)).strong()).contains("carry on without the cache");
 
-        Candidate said = atDeadCache(drawing(labeled()).says(WORDS).isTraced(NOTES.formatted(FAILS_OPEN)));
+        Candidate said = atDeadCache(drawing(labeled()).says(WORDS).isRelayed(NOTES.formatted(FAILS_OPEN)));
         assertThat(said.runs("dead-cache", Map.of()).now().results().failed(deadCache(said)))
                 .isFalse();
     }
 
     @Test
-    void theModelGetsTheRoutesAndTheCauseOfAFailure() {
+    void theModelGetsTheCauseOfAFailure() {
         Candidate candidate = atDeadCache(drawing(labeled().sized(PROCESSOR, 1))
                 .reviews(Trial.PEAK, Map.of("Kafka", "true"))
                 .goes(DesignPhase.DEEP_DIVE));
-        TurnRequest request =
-                DesignTurns.request(candidate.runs("dead-cache", Map.of()).now(), "Why?");
-        assertThat(request.notes().get("simulator"))
-                .contains(
-                        "Each “click” request goes to API Gateway",
-                        "Click Processor was 100% busy",
-                        "this hits " + DEDUP);
-        assertThat(request.notes().get("judge")).contains("no help");
+        DeepDiveQuestion dive = deadCache(candidate);
+        SimulationOutcome outcome = candidate
+                .runs("dead-cache", Map.of())
+                .now()
+                .results()
+                .last(dive)
+                .orElseThrow()
+                .outcome();
+        assertThat(candidate
+                        .now()
+                        .results()
+                        .describe(Optional.of(dive), outcome, "")
+                        .report())
+                .contains("Click Processor was 100% busy", "this hits " + DEDUP, "It didn't hold.", "Assumed: ");
     }
 
     @Test
     void aRunThatRestedOnAMisunderstandingIsTakenBackButAFixKeepsIt() {
-        Candidate overlooked = atDeadCache(drawing(labeled()).says(WORDS).isTraced(NOTES.formatted("")))
+        Candidate overlooked = atDeadCache(drawing(labeled()).says(WORDS).isRelayed(NOTES.formatted("")))
                 .runs("dead-cache", Map.of());
-        overlooked.says("But I told you.").isTraced(NOTES.formatted(FAILS_OPEN));
+        overlooked.says("But I told you.").isRelayed(NOTES.formatted(FAILS_OPEN));
         assertThat(overlooked.now().results().last(deadCache(overlooked))).isEmpty();
         assertThat(overlooked.now().results().takesPredictions()).isFalse();
 
         Candidate fixed = atDeadCache(drawing(labeled())
                         .says(WORDS.replace("fail open", "shrug"))
-                        .isTraced(NOTES.formatted("")))
+                        .isRelayed(NOTES.formatted("")))
                 .runs("dead-cache", Map.of());
-        fixed.says("Then we fail open.").isTraced(NOTES.formatted(FAILS_OPEN));
+        fixed.says("Then we fail open.").isRelayed(NOTES.formatted(FAILS_OPEN));
         assertThat(fixed.now().results().failed(deadCache(fixed))).isTrue();
         assertThat(fixed.now().design().hasChangedSinceRun()).isTrue();
     }
 
     @Test
     void aStatedRouteFollowsLaterChangesToTheDrawing() {
-        Candidate candidate = drawing(labeled()).says(WORDS).isTraced(NOTES.formatted(""));
+        Candidate candidate = drawing(labeled()).says(WORDS).isRelayed(NOTES.formatted(""));
         candidate.draws(labeled().with("Analytics Service > Report cache").text());
         assertThat(stops(candidate, "report"))
                 .containsExactly("API Gateway", "Analytics Service", "Report cache", "ClickHouse");
@@ -231,7 +240,7 @@ class ReadBackTest {
     @Test
     void aSettingWithAnInventedQuoteIsDropped() {
         Candidate candidate =
-                drawing(labeled()).says("Flink rolls up before writing.").isTraced(NOTES.formatted(FAILS_OPEN));
+                drawing(labeled()).says("Flink rolls up before writing.").isRelayed(NOTES.formatted(FAILS_OPEN));
         assertThat(candidate.now().design().understood().orElseThrow().decisions())
                 .extracting(it -> it.subject().name())
                 .containsExactly(Decision.Name.BATCHED);
@@ -242,7 +251,7 @@ class ReadBackTest {
         String words = WORDS.replace("If Redis is down, we fail open.", "Redis is fast.");
         DesignMeasurement flattered = finished(drawing(labeled())
                 .says(words)
-                .isTraced(NOTES.formatted(FAILS_OPEN.replace("we fail open", "Redis is fast"))));
+                .isRelayed(NOTES.formatted(FAILS_OPEN.replace("we fail open", "Redis is fast"))));
 
         assertThat(facts(flattered, "Fault"))
                 .filteredOn(it -> it.value().equals("Survived"))
@@ -254,7 +263,7 @@ class ReadBackTest {
 
     @Test
     void aFaultThatFailsOnAnOpenSettingSetsNoCeiling() {
-        DesignMeasurement result = finished(drawing(labeled()).says(WORDS).isTraced(NOTES.formatted("")));
+        DesignMeasurement result = finished(drawing(labeled()).says(WORDS).isRelayed(NOTES.formatted("")));
 
         assertThat(result.failedDive().map(DeepDiveQuestion::id)).contains("dead-cache");
         assertThat(facts(result, "Fault"))

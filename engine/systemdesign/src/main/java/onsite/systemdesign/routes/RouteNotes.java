@@ -1,12 +1,13 @@
-package onsite.rubrics;
+package onsite.systemdesign.routes;
 
 import java.util.List;
 import java.util.Map;
-/// A model's notes on a design, as far as [RouteRequest#check] could verify them.
+/// What a model passed on about a design, as far as its boxes and quotes could be verified. The components are part of
+/// the data format.
 ///
 /// @param kinds by box, in the model's words
 /// @param routes by request, or [#BACKGROUND]
-/// @param machines by box
+/// @param machines by box; only in older events
 
 public record RouteNotes(Map<String, String> kinds, Map<String, List<Step>> routes, Map<String, Quoted> machines) {
     /// The route of the work that no request starts.
@@ -17,7 +18,7 @@ public record RouteNotes(Map<String, String> kinds, Map<String, List<Step>> rout
 
     /// @param given whether it reads data that the interview takes as given
     /// @param quote empty if it only rests on an arrow
-    /// @param settings by their keys in the prompt
+    /// @param settings only in older events
     public record Step(
             String from,
             String to,

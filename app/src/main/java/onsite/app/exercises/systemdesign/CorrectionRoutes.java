@@ -10,34 +10,22 @@ import onsite.app.platform.session.Session;
 import onsite.app.platform.session.SessionRunner;
 import onsite.app.platform.web.FormParams;
 import onsite.exercise.KebabCaseEnum;
-import onsite.interviewer.Evidence;
-import onsite.rubrics.RouteNotes;
 import onsite.systemdesign.routes.Decision;
+import onsite.systemdesign.routes.Evidence;
 import onsite.systemdesign.routes.RouteStep;
 import onsite.systemdesign.routes.UnderstoodDesign;
 import onsite.systemdesign.session.DesignEvent;
 import onsite.systemdesign.session.DesignSession;
 import onsite.systemdesign.session.ReadBack;
 
-/// Routes with which the candidate confirms and corrects what the interviewer has noted.
-final class ObservationRoutes {
+/// Routes with which the candidate answers open questions, and corrects how the simulator reads their design.
+final class CorrectionRoutes {
     private static final int FIELD_MAX = 200;
     private static final int STEPS_MAX = 60;
-    private static final int NOTES_MAX = 50_000;
 
     void addTo(RoutesConfig routes, SessionRunner<DesignEvent, DesignSession> runner) {
-        runner.post(
-                routes,
-                "/accept",
-                (_, session) -> new DesignDrafts(session.append(new DesignEvent.Accept())).followEstimates());
-        runner.post(
-                routes,
-                "/dismiss",
-                (context, session) ->
-                        session.append(new DesignEvent.Dismiss(FormParams.text(context, "id", FIELD_MAX))));
-        runner.post(routes, "/settle", ObservationRoutes::settle);
-        runner.post(routes, "/walk", ObservationRoutes::walk);
-        runner.post(routes, "/trace", ObservationRoutes::trace);
+        runner.post(routes, "/settle", CorrectionRoutes::settle);
+        runner.post(routes, "/walk", CorrectionRoutes::walk);
     }
 
     private static void settle(Context context, Session<DesignEvent, DesignSession> session) {
@@ -84,16 +72,6 @@ final class ObservationRoutes {
             throw Refusals.invalid("Not noted", sentence);
         });
         correct(session, new DesignEvent.Walk(new DesignEvent.Route(request, steps)));
-    }
-
-    /// Takes the notes of an app that holds the interview.
-    private static void trace(Context context, Session<DesignEvent, DesignSession> session) {
-        RouteNotes notes = session.state()
-                .review()
-                .request()
-                .check(FormParams.text(context, "notes", NOTES_MAX))
-                .orElseThrow(() -> Refusals.invalid("Not noted", "The field notes needs a JSON object with routes."));
-        correct(session, new DesignEvent.Trace(notes, Evidence.Source.NOTED));
     }
 
     private static void correct(Session<DesignEvent, DesignSession> session, DesignEvent correction) {

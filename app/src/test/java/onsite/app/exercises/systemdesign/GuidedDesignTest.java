@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import onsite.app.ApiClient;
 import onsite.app.Server;
@@ -18,9 +19,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A design interview in which the candidate only talks, draws and clicks what the interviewer offers.
+/// A design interview without a model.
 @Tag("slow")
-class LeadingADesignTest {
+class GuidedDesignTest {
     private static final String SKETCH = """
             components:
               API: {kind: service, calls: [Links]}
@@ -73,27 +74,90 @@ class LeadingADesignTest {
         return page.select("#talk-log .prose").getLast().text();
     }
 
+    private Document go(String step) throws Exception {
+        return post("/go", Map.of("step", step, "review", "yes"));
+    }
+
     @Test
-    void theBoardIsThereFromTheStartAndWordsMoveTheInterviewOn() throws Exception {
+    void wordsGoIntoTheTranscriptAndNothingMore() throws Exception {
+        List<String> messages = List.of(
+                "a 7 character base62 code",
+                "How long do links live?",
+                "Give me a hint.",
+                "Let's move on.",
+                "It's 200 requests a second.");
+        for (String message : messages) {
+            say(message);
+        }
+        Document page = post("/say", Map.of("text", "I'm thinking aloud.", "spoken", "yes"));
+        assertThat(api.form(room + "/observe", Map.of("quiet", "yes")).statusCode())
+                .isEqualTo(204);
+
+        assertThat(page.select("#talk-log .me .prose").eachText()).hasSize(6).containsAll(messages);
+        assertThat(page.select("#talk-log > div:not(.me)")).as("the opening").hasSize(1);
+        assertThat(page.select("#guided"))
+                .singleElement()
+                .satisfies(it -> assertThat(it.text()).contains("Nobody replies"));
+        assertThat(page.select("#sums textarea, #sums output, #confirmed").text())
+                .isBlank();
+        assertThat(step(page)).isEqualTo("clarify");
+        assertThat(post("/end", Map.of()).text()).contains(messages);
+    }
+
+    @Test
+    void aPickedQuestionGetsItsFactAndIsNotTheCandidatesOwn() throws Exception {
+        Document page = post("/fact", Map.of("id", "retention"));
+        assertThat(lastLine(page)).startsWith("You picked “How long do links live?” Links work for five years");
+        assertThat(page.select("#confirmed").text()).contains("Links work for 5 years");
+        assertThat(page.select("#talk-log .me, #fact-list [value=retention]")).isEmpty();
+        assertThat(page.select("#fact-list [value=peak]").parents().attr("data-words"))
+                .contains("spikes");
+        assertThat(api.form(room + "/fact", Map.of("id", "regions")).statusCode())
+                .as("only for staff")
+                .isBetween(400, 422);
+    }
+
+    @Test
+    void probesAndHintsComeInTurnUntilTheyRunOut() throws Exception {
+        assertThat(lastLine(post("/probe", Map.of()))).startsWith("What will you build");
+        assertThat(post("/probe", Map.of()).select("#guide").text()).doesNotContain("Ask me a question");
+        assertThat(go("estimate").select("#guide").text()).contains("Ask me a question");
+        assertThat(lastLine(post("/hint", Map.of()))).startsWith("Start with the requests in one day.");
+        assertThat(lastLine(post("/hint", Map.of()))).isEqualTo("There are no more hints for this part.");
+    }
+
+    @Test
+    void theButtonsLeadFromTheStartToTheDebrief() throws Exception {
         assertThat(Jsoup.parse(api.get(room).body()).select("#whiteboard, #design-heard"))
                 .hasSize(2);
-        assertThat(step(say("Let's move on."))).isEqualTo("estimate");
-        assertThat(step(say("Let's move on."))).isEqualTo("design");
+        assertThat(step(go("estimate"))).isEqualTo("estimate");
+        assertThat(post("/estimate", Map.of("id", "requests", "text", "10M clicks/day ÷ 86,400 × 2"))
+                        .select("#sum-requests strong")
+                        .text())
+                .isEqualTo("231/s");
+        assertThat(step(go("design"))).isEqualTo("design");
         post("/draw", Map.of("text", SKETCH));
 
-        Document review = say("That's my design.");
+        Document review = go("deep-dive");
         assertThat(lastLine(review)).contains("API reads from Links.", "How many machines would you run for Links");
         assertThat(review.select("#review [data-shown]").attr("data-route"))
                 .isEqualTo("[[\"@clients\",\"API\"],[\"API\",\"Links\"]]");
         assertThat(review.select("#review .open-question input[name=value]").val())
                 .isEmpty();
-        assertThat(lastLine(say("Yes."))).as("the question is still open").contains("How many machines");
-        assertThat(say("Let's say 3.").select("#understanding").text()).contains("Links runs on 3 machines.");
-        assertThat(step(say("Yes."))).isEqualTo("deep-dive");
+        String id = review.select("#review [name=id]").val();
+        assertThat(post("/settle", Map.of("id", id, "value", "3"))
+                        .select("#understanding")
+                        .text())
+                .contains("Links runs on 3 machines.");
+        assertThat(step(post("/confirm", Map.of("review", "yes")))).isEqualTo("deep-dive");
 
-        say("I'd expect 0% to fail, with a p99 of 25 ms.");
-        assertThat(say("Yes.").select("#stage table").text()).contains("25 ms");
-        assertThat(say("Next question.").select("#stage #result")).isEmpty();
+        Document page = post("/run", Map.of("errors", "0", "latency", "25"));
+        assertThat(page.select("#stage table").text()).contains("25 ms");
+        while (page.select("#stage [action$=/end]").isEmpty()) {
+            assertThat(page.select("#stage [action$=/next]")).hasSize(1);
+            page = post("/next", Map.of());
+        }
+        assertThat(post("/end", Map.of()).select("#talk")).isEmpty();
     }
 
     @Test
@@ -125,7 +189,7 @@ class LeadingADesignTest {
     @Test
     void theQuestionsGoOnWithoutADrawing() throws Exception {
         post("/go", Map.of("step", "design"));
-        assertThat(step(say("Let's move on."))).isEqualTo("deep-dive");
+        assertThat(step(go("deep-dive"))).isEqualTo("deep-dive");
     }
 
     @Test

@@ -1,37 +1,66 @@
-package onsite.systemdesign.conversation;
+package onsite.systemdesign.interviewing;
 
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import onsite.interviewer.Narrator;
+import onsite.exercise.KebabCaseEnum;
+import onsite.interviewer.Move;
 import onsite.interviewer.Reply;
+import onsite.interviewer.Topic;
 import onsite.systemdesign.DeepDiveQuestion;
 import onsite.systemdesign.MetricFormat;
+import onsite.systemdesign.faults.CandidateDesign;
+import onsite.systemdesign.faults.SimulationOutcome;
 import onsite.systemdesign.session.DesignInterviewer;
+import onsite.systemdesign.session.DesignPhase;
 import onsite.systemdesign.session.DesignSession;
 
 /// Picks the hint for where the candidate is now. General advice is a nudge, and anything about this system is a fix.
 ///
-/// @param check of the drawing; empty outside the design step
-record DesignHints(DesignSession now, Optional<DrawingCheck> check) {
+/// @param peak simulates a design at its peak load
+public record DesignHints(DesignSession now, Function<CandidateDesign, SimulationOutcome> peak) {
     /// Prepared follow-ups that give nothing away, so they aren't worth a point.
     private static final Pattern EMPTY_QUESTION =
             Pattern.compile("(What would you change|smallest change that fixes it)\\?$");
 
-    /// Empty if the candidate has had them all.
-    Optional<Reply> next() {
-        return now.discussed()
+    /// Empty if the candidate has had them all. May run a simulation.
+    public Optional<Reply> next() {
+        if (now.openInvariant().isPresent()) {
+            return first(
+                    Stream.of(nudge("Go through it one step at a time. What does each part know at that moment?")));
+        }
+        return first(now.discussed().map(this::forDive).orElseGet(() -> forStep(now.step())));
+    }
+
+    /// @param subject the id of a step or of a deep dive; anything else stands for where the candidate is now
+    public Optional<Reply> next(String subject) {
+        return now.interview()
+                .dive(subject)
                 .map(this::forDive)
-                .orElseGet(this::forStep)
-                .filter(hint -> !hint.words().isEmpty() && !now.transcript().hasHinted(hint.words()))
+                .or(() -> KebabCaseEnum.of(DesignPhase.class, subject).map(this::forStep))
+                .map(this::first)
+                .orElseGet(this::next);
+    }
+
+    private Optional<Reply> first(Stream<Reply> hints) {
+        return hints.filter(hint -> !hint.words().isEmpty() && !now.transcript().hasHinted(hint.words()))
                 .findFirst();
     }
 
-    private Stream<Reply> forStep() {
-        if (now.openInvariant().isPresent()) {
-            return Stream.of(nudge("Go through it one step at a time. What does each part know at that moment?"));
-        }
-        return switch (now.step()) {
+    /// The arithmetic behind a part that's overloaded at peak; may be empty.
+    private String limit() {
+        return now.design()
+                .drawn((_, _) -> {})
+                .filter(design -> design.question(Optional.empty()).isEmpty())
+                .flatMap(design -> Optional.of(peak.apply(design))
+                        .filter(outcome -> outcome.capacity() < outcome.load())
+                        .flatMap(design::limit))
+                .orElse("");
+    }
+
+    private Stream<Reply> forStep(DesignPhase step) {
+        return switch (step) {
             case CLARIFY ->
                 Stream.of(nudge("Find out what it has to do, how much traffic it gets, and how fast and reliable it"
                         + " has to be."));
@@ -45,7 +74,7 @@ record DesignHints(DesignSession now, Optional<DrawingCheck> check) {
                         : Stream.of(
                                 fix(missingPath(Optional.empty())),
                                 now.isSimulated()
-                                        ? fix(check.map(DrawingCheck::limit).orElse(""))
+                                        ? fix(limit())
                                         : nudge("Follow one write through your drawing, and then a read of the same"
                                                 + " data. Where could either one go wrong?"));
             case DEEP_DIVE, WRAP_UP ->
@@ -89,10 +118,10 @@ record DesignHints(DesignSession now, Optional<DrawingCheck> check) {
     }
 
     private static Reply nudge(String words) {
-        return Narrator.hint(words).withHelp(Reply.NUDGE);
+        return Reply.about(Move.HINT, Topic.Hint.of(words), words).withHelp(Reply.NUDGE);
     }
 
     private static Reply fix(String words) {
-        return Narrator.hint(words).withHelp(Reply.FIX);
+        return Reply.about(Move.HINT, Topic.Hint.of(words), words).withHelp(Reply.FIX);
     }
 }
