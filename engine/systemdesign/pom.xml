@@ -19,7 +19,6 @@
     <dependency><groupId>onsite</groupId><artifactId>debrief</artifactId></dependency>
     <dependency><groupId>onsite</groupId><artifactId>rubrics</artifactId></dependency>
     <dependency><groupId>onsite</groupId><artifactId>interviewer</artifactId></dependency>
-    <dependency><groupId>onsite</groupId><artifactId>localmodels</artifactId></dependency>
     <dependency><groupId>onsite</groupId><artifactId>simulation</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId></dependency>

@@ -187,30 +187,6 @@ class OwnModelTest {
                 .contains("return [0, 0]", "Wrong Answer on nums", ". The answer differs");
     }
 
-    @Test
-    void inADesignItOnlyKnowsWhatTheCandidateFoundOut() throws Exception {
-        String room = post("/design/url-shortener", Map.of());
-        decide("{'facts':['retention'],'say':''}");
-        say(room, "/say", "How long do links live?");
-        decide("{'say':'Why that one?','help':0,'topic':'data'}");
-
-        assertThat(say(room, "/say", "We could go with Postgres.")).contains(MARK, "Why that one?");
-        assertThat(chat.requests().getLast().text())
-                .contains("five years", "Postgres")
-                .doesNotContain("7 characters", "50 ms");
-
-        decide("{'say':'Fair enough. How big does it get?','help':0}");
-        assertThat(say(room, "/say", "It has transactions.")).contains("Fair enough. How big does it get?");
-
-        decide("Sure!");
-        assertThat(say(room, "/say", "Is there a peak?"))
-                .contains("twice the average", "tiny didn't follow its instructions.");
-        assertThat(say(room, "/say", "Do links expire?")).doesNotContain("follow its instructions");
-        int requests = chat.requests().size();
-        say(room, "/say", "What's the budget?");
-        assertThat(chat.requests()).as("after two failures").hasSize(requests);
-    }
-
     @Tag("long")
     @Test
     void aStoryOffersItAsAReaderOnlyWhileItIsOn() throws Exception {
@@ -395,26 +371,8 @@ class OwnModelTest {
     }
 
     @Test
-    void aRequestStartsLikeTheOneBeforeAndMarksWhatWasTranscribed() throws Exception {
+    void aRequestMarksWhatWasTranscribed() throws Exception {
         decide("{'say':'Go on.','help':0}");
-        String room = post("/design/url-shortener", Map.of());
-        post(room + "/say", Map.of("text", "For the links I think I would use", "spoken", "yes"));
-        post(room + "/say", Map.of("text", "post grass with a read replica.", "spoken", "yes"));
-        post(room + "/observe", Map.of("quiet", "yes"));
-        post(room + "/say", Map.of("text", "Hmm, let me think for a second.", "spoken", "yes"));
-        say(room, "/say", "Each link is one row, keyed by its code.");
-
-        assertThat(Jsoup.parse(page(room)).select("#talk-log .me .prose").eachText())
-                .hasSize(3)
-                .contains("For the links I think I would use post grass with a read replica.");
-        assertThat(chat.requests()).hasSize(2);
-        String first = chat.requests().getFirst().text();
-        String second = chat.requests().getLast().text();
-        assertThat(second).startsWith(first.substring(0, first.indexOf("read replica")));
-        assertThat(second)
-                .containsPattern("replica.\",\\s+\"transcribed")
-                .doesNotContainPattern("its code.\",\\s+\"transcribed");
-
         String round = post("/interview/two-sum", Map.of());
         post(round + "/ask", Map.of("item", "0", "text", "I'd use a hash mop.", "spoken", "yes"));
         say(round, "/ask", "One pass is enough.");

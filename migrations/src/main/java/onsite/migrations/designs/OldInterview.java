@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import onsite.catalog.yaml.ErrorSink;
 import onsite.exercise.interview.Level;
 import onsite.migrations.designs.DesignEvents.Event;
+import onsite.migrations.estimates.EstimateReading;
 import onsite.migrations.json.Fields;
 import onsite.systemdesign.DeepDiveQuestion;
 import onsite.systemdesign.DesignInterview;
@@ -232,7 +233,7 @@ final class OldInterview {
     /// Before format 227, an estimate was a formula, in which `EB` could be an exabyte only in a huge one.
     private Map<String, String> calculations(Map<String, String> texts) {
         if (converses()) {
-            return texts;
+            return EstimateReading.calculations(interview, texts);
         }
         Map<String, String> formulas = new HashMap<>();
         for (Estimate estimate : interview.estimates()) {

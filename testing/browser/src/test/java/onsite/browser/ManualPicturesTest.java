@@ -168,12 +168,13 @@ final class ManualPicturesTest {
     private static void design(Visit visit) throws IOException {
         Page page = resize(visit, 1280, 800).open("/design/news-feed").page();
         page.getByLabel("Start as Senior").click();
-        say(page, "#say", "How many people use it, and how often do they open the feed?");
+        SystemDesignTest.lookUp(page, "people");
+        SystemDesignTest.lookUp(page, "feeds");
         assertThat(page.locator("#confirmed li")).hasCount(2);
         // The interview draws its numbers anew each time.
         long millions = millions(page.locator("#confirmed li").first().innerText());
         long feeds = Math.round(number(page.locator("#confirmed li").last().innerText()));
-        say(page, "#say", "What does peak traffic look like?");
+        SystemDesignTest.lookUp(page, "peak");
         visit.button("I know enough").click();
 
         page.getByLabel("Requests at peak").fill(millions + "M × " + feeds + " ÷ 86,400 × 3");

@@ -96,7 +96,6 @@ final class OtherBrowsersTest {
         browser.await("document.querySelector('#say').offsetHeight > " + emptyHeight);
         box.sendKeys(Keys.ENTER);
         browser.see("#talk-log .me[id]", "Redis holds the popular links.");
-        browser.find("#talk-log .me[id] ~ :not(.me)");
         browser.await("document.querySelector('#say').offsetHeight === " + emptyHeight);
     }
 }

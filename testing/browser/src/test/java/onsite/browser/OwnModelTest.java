@@ -22,19 +22,18 @@ final class OwnModelTest {
             model.connect(visit, "tiny");
             visit.seeNoBarrier("Setup with a language model");
 
-            var reply = model.on("go with Postgres", "");
+            var reply = model.on("go with Postgres", "What if that table");
             visit.open("/design/url-shortener");
             page.locator("main form button.primary").first().click();
             assertThat(page.locator("#say")).isVisible();
             page.waitForLoadState();
             page.locator("#say").fill("We could go with Postgres.");
             page.locator("#say").press("Enter");
-            assertThat(page.getByText("tiny is thinking")).isVisible();
+            assertThat(page.locator("#arriving")).containsText("What if that table");
             page.locator("#say").fill("And then");
-            reply.finish("""
-                    {"say": "What if that table gets too large?", "help": 0, "topic": "data"}""");
+            reply.finish(" gets too large?");
 
-            assertThat(page.locator(".by-model")).containsText("What if that table gets too large?");
+            assertThat(page.locator(".by-model.latest")).containsText("What if that table gets too large?");
             assertThat(page.locator("#say")).isFocused();
             assertThat(page.locator("#say")).hasValue("And then");
             visit.seeNoBarrier("a question of the language model");

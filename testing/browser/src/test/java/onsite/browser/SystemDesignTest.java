@@ -23,7 +23,16 @@ final class SystemDesignTest {
             page.locator(".next button, .next a.button").first().click();
 
             say(page, "How many people use it, and how often do they open the feed?");
+            assertThat(page.locator("#talk-log > div").last()).containsText("how often do they open the feed?");
+            assertThat(page.locator("#guided")).containsText("Nobody replies");
+            page.getByText("Look up a requirement").click();
+            page.locator("#fact-search").fill("zebra");
+            assertThat(page.locator("#no-fact")).isVisible();
+            page.locator("#fact-search").fill("daily active users");
+            assertThat(page.locator("#fact-list [value=budget]")).isHidden();
+            page.locator("#fact-list [value=people]").click();
             assertThat(page.locator("#talk-log .latest")).containsText("illion people use it each day");
+            lookUp(page, "feeds");
             assertThat(page.locator("#confirmed"))
                     .containsText(Pattern.compile("Each person opens the feed \\d+ times"));
             assertThat(page.locator("#say")).hasValue("");
@@ -43,10 +52,8 @@ final class SystemDesignTest {
             assertThat(page.locator("#talk-log .latest")).containsText("That's the average.");
             visit.seeNoBarrier("estimates");
             page.getByLabel("Requests at peak").fill(average + " × 3");
-            say(page, "For storage, " + millions + "M divided by 5, times 1 KB, times 365, times 5.");
-            assertThat(page.locator("#talk-log .latest")).containsText("for “Storage for 5 years.”");
-            visit.button("That's right").click();
-            assertThat(page.getByLabel("Storage for 5 years")).hasValue(Pattern.compile("365"));
+            page.getByLabel("Storage for 5 years").fill(millions + "M ÷ 5 × 1 KB × 365 × 5");
+            assertThat(page.locator("#sum-storage")).containsText("B");
             visit.button("Done estimating").click();
 
             drawAFeed(page, size);
@@ -55,7 +62,7 @@ final class SystemDesignTest {
             visit.button("Done designing").click();
             assertThat(page.locator("#review")).containsText("Service reads from Database, then reads from Cache.");
             visit.seeNoBarrier("a design said back");
-            say(page, "Yes.");
+            page.locator("#review [action$='/confirm'] button").click();
             assertThat(page.locator(".diving h2")).containsText("The cache dies");
             page.getByLabel("How many requests fail?").fill("0");
             page.getByLabel("What's the p99 now?").fill("300");
@@ -108,7 +115,7 @@ final class SystemDesignTest {
             visit.seeNoBarrier("the facts of a pasted design");
             page.locator(".next button").click();
 
-            say(page, "How many users do we have?");
+            lookUp(page, "scale");
             assertThat(page.locator("#talk-log .latest")).containsText("40 million people");
             var board = new Whiteboard(page).focus();
             draw(board, "service", 2);
@@ -236,6 +243,18 @@ final class SystemDesignTest {
             visit.button("Apply it and run").click();
             assertThat(page.locator("#result")).hasText("Objective met");
         }
+    }
+
+    /// Picks a prepared question by the id of its fact.
+    static void lookUp(Page page, String fact) {
+        assertThat(page.locator("#say")).isVisible();
+        page.waitForLoadState();
+        if (page.locator("#fact-list[open]").count() == 0) {
+            page.getByText("Look up a requirement").click();
+        }
+        Locator question = page.locator("#fact-list [value=" + fact + "]");
+        question.click();
+        assertThat(question).hasCount(0);
     }
 
     private static void say(Page page, String text) {

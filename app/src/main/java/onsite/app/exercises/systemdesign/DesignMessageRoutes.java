@@ -38,7 +38,7 @@ record DesignMessageRoutes(AppContext app) {
                 routes,
                 "/probe",
                 (_, session) -> new DesignProbes(session.state()).next().ifPresent(probe -> tell(session, probe)));
-        runner.post(routes, "/hint", (_, session) -> hint(session));
+        runner.post(routes, "/hint", DesignMessageRoutes::hint);
         routes.post(runner.path("/observe"), context -> observe(context, runner.load(context)));
     }
 
@@ -87,12 +87,17 @@ record DesignMessageRoutes(AppContext app) {
         }
     }
 
-    private static void hint(Session<DesignEvent, DesignSession> session) {
-        Reply hint = DesignTrials.hints(session.state()).next().orElse(Reply.of(Move.ANSWER, NO_HINT));
-        tell(session, hint);
+    /// The field `given` counts the hints that the page showed, so that a double click doesn't cost two.
+    private static void hint(Context context, Session<DesignEvent, DesignSession> session) {
+        String given = FormParams.field(context, "given");
+        if (given.isEmpty()
+                || given.equals(
+                        String.valueOf(session.state().transcript().help().size()))) {
+            tell(session, DesignTrials.hints(session.state()).next().orElse(Reply.of(Move.ANSWER, NO_HINT)));
+        }
     }
 
-    /// A double click says it once.
+    /// Never says the same thing twice in a row.
     private static void tell(Session<DesignEvent, DesignSession> session, Reply reply) {
         DesignSeat.append(
                 session,

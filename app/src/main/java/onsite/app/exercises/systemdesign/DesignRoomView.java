@@ -139,6 +139,12 @@ public record DesignRoomView(
                 .toList();
     }
 
+    /// Whether the latest event is a picked question, so that the list stays open for the next one.
+    public boolean hasJustPicked() {
+        return session.events().getLast().event() instanceof DesignEvent.Talk talk
+                && !talk.reply().facts().isEmpty();
+    }
+
     public boolean hasProbe() {
         return !now().isRepair() && new DesignProbes(now()).next().isPresent();
     }

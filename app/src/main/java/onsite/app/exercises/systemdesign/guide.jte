@@ -4,10 +4,10 @@
 <div id="guide">
   @if(view.seat().guided())
   @if(!view.now().isRepair() && !view.questions().isEmpty())
-  <details class="more" id="fact-list">
+  <details class="more" id="fact-list" open="${view.hasJustPicked()}">
     <summary>Look up a requirement</summary>
     <input type="search" id="fact-search" aria-label="Search the questions" placeholder="Search, such as “peak”" autocomplete="off">
-    <form method="post" action="${view.address()}/fact" data-parts="${DesignRoomView.PARTS}" data-focus="say">
+    <form method="post" action="${view.address()}/fact" data-parts="${DesignRoomView.PARTS}" data-focus="fact-search say">
       <ul>
         @for(var question : view.questions())
         <li data-words="${question.words()}"><button class="small quiet" name="id" value="${question.id()}">${question.text()}</button></li>
@@ -23,7 +23,8 @@
       <button class="small">Ask me a question</button>
     </form>
     @endif
-    <form method="post" action="${view.address()}/hint" data-parts="talk-log needs" data-focus="say">
+    <form method="post" action="${view.address()}/hint" data-parts="talk-log needs guide" data-focus="say">
+      <input type="hidden" name="given" value="${view.now().transcript().help().size()}">
       <button class="small" title="${view.now().isRepair() ? null : "Hints can lower your grade"}">Give me a hint</button>
     </form>
   </div>

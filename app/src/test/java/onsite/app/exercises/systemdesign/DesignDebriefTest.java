@@ -3,6 +3,7 @@ package onsite.app.exercises.systemdesign;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -125,10 +126,15 @@ class DesignDebriefTest {
         present(OPEN);
         confirm();
         // The interviewer takes this for the size of the database, and the candidate never confirms that.
+        var api = new ApiClient(server);
+        model.connect(api, "");
+        var replies = new ArrayDeque<>(List.of(ModelLedDesignTest.calling("simulate", """
+            {'run': 'peak', 'settings': [{'name': 'machines', 'to': 'links', 'value': 1, 'quote': 'lives on 1 machine of the database'}]}""")));
+        model.behave(_ -> replies.isEmpty() ? ChatServer.saying("Look at the database.") : replies.remove());
         pages.post(room + "/say", Map.of("text", "Each link lives on 1 machine of the database."));
-        String noted = pages.post(room + "/trace", Map.of("notes", """
-            {"routes": {}, "machines": {"links": {"value": 1, "quote": "lives on 1 machine of the database"}}}"""));
-        assertThat(pages.page(noted).select("#understanding").text()).contains("Links runs on 1 machine.");
+        ModelLedDesignTest.awaitTurn(api, room);
+        api.form("/setup/language-model/off", Map.of());
+        assertThat(pages.page(room).select("#understanding").text()).contains("Links runs on 1 machine.");
 
         Document debrief = finish();
 

@@ -194,20 +194,6 @@ class DesignPagesTest {
     }
 
     @Test
-    void theWordingSaysWhatAMessageIsUnlessAnAppDecides() throws Exception {
-        String room = post("/design/url-shortener", Map.of());
-        post(room + "/say", Map.of("text", "Links will expire at some point."));
-        assertThat(page(room)).contains("Interviewer Okay.").doesNotContain("five years");
-        post(room + "/say", Map.of("text", "Do links expire?"));
-        post(room + "/say", Map.of("text", "Cash?", "turn", "{\"facts\": [\"budget\"], \"say\": \"\"}"));
-        post(room + "/say", Map.of("text", "I'd use Postgres.", "turn", """
-                {"say": "Why <b>that</b> one?", "help": 0, "topic": "data"}"""));
-        assertThat(api.get(room).body())
-                .contains(
-                        "five years", "a month for servers.", "Interviewer (AI: your assistant)", "Why &lt;b&gt;that");
-    }
-
-    @Test
     void aDesignWithAMistakeStaysOnTheBoard() throws Exception {
         String room = begin();
         post(room + "/estimate", Map.of("id", "requests", "text", links(room) + " * 101 / 86400 * 2"));
@@ -271,105 +257,37 @@ class DesignPagesTest {
     }
 
     @Test
-    void theInterviewerConversesWithoutAModel() throws Exception {
+    void anAppsWordsAreEscapedAndOnlyTheLatestMessageCanBeCorrected() throws Exception {
         String room = post("/design/url-shortener", Map.of());
-        assertThat(say(room, "Do lynx perspire?")).doesNotContain("five years", "Do you mean");
-        say(
-                room,
-                Map.of(
-                        "text",
-                        "So people paste a URL, and we hand back a short one. That's the core of it. Do links expire?",
-                        "correct",
-                        "1"));
-        assertThat(page(room)).contains("five years").doesNotContain("lynx");
-        assertThat(say(room, "Sorry, say that again?")).contains("five years");
+        say(room, "Do lynx perspire?");
+        say(room, Map.of("text", "Do links expire?", "correct", "1"));
+        assertThat(page(room)).contains("Do links expire?").doesNotContain("lynx");
+        say(room, Map.of("text", "I'd use Postgres.", "turn", "Why <b>that</b> one?"));
+        assertThat(api.get(room).body()).contains("Interviewer (AI: your assistant)", "Why &lt;b&gt;that");
         assertThat(api.form(room + "/say", Map.of("text", "Hi", "correct", "1")).statusCode())
                 .isEqualTo(409);
-        assertThat(say(room, "How much time do we have left?")).contains("minutes left");
-        assertThat(say(room, "How long do we have to keep links?"))
-                .contains("Do you mean")
-                .doesNotContain("five years");
-        assertThat(say(room, "Yes.")).contains("five years");
-        assertThat(say(room, "I'm stuck.")).contains("Would you like a hint?");
-        assertThat(say(room, "Yes, give me a hint.")).contains("how much traffic");
-        assertThat(say(room, "Should I start drawing?")).contains("How many requests");
-        assertThat(api.form(room + "/observe", Map.of()).statusCode()).isEqualTo(204);
-    }
-
-    @Test
-    void aModelCannotApproveOfADrawingThatFails() throws Exception {
-        String room = drawn("components:\n  web: {kind: service, machines: 2}\n");
-        assertThat(say(
-                        room,
-                        Map.of("text", "Does this look right?", "turn", "{\"say\": \"Looks great.\", \"help\": 0}")))
-                .contains("How does your drawing meet")
-                .doesNotContain("Looks great.");
-        post(room + "/draw", Map.of("text", SOUND));
-        assertThat(say(room, "Does this look right?")).contains("handles the peak");
-    }
-
-    @Test
-    void aSpokenExplanationGetsItsFollowUpOnceTheCandidateIsQuiet() throws Exception {
-        String room = drawn(SOUND);
-        post(room + "/go", Map.of("step", "deep-dive"));
-        post(room + "/run", Map.of("errors", "0", "latency", "25"));
-        assertThat(say(room, Map.of("text", "Requests wait for the other machine.", "spoken", "yes")))
-                .contains("is listening");
-        assertThat(page(post(room + "/observe", Map.of("quiet", "yes")))).doesNotContain("is listening");
-        assertThat(api.form(room + "/observe", Map.of("quiet", "yes")).statusCode())
-                .isEqualTo(204);
-    }
-
-    @Test
-    void anEstimateCountsWhetherItIsTypedInTheBoxOrSpoken() throws Exception {
-        String room = begin();
-        long links = Math.round(links(room));
-        say(room, Map.of("text", links + " a day times 101, over 86,400 seconds,", "spoken", "yes"));
-        say(room, Map.of("text", "times two for the peak.", "spoken", "yes"));
-        assertThat(page(post(room + "/observe", Map.of("quiet", "yes")))).contains("/s for “Requests at peak.”");
-        assertThat(say(room, "For storage, " + links + " times 500 bytes, times 365, times five."))
-                .contains("B for “Storage");
-        assertThat(page(post(room + "/go", Map.of("step", "design")))).contains("Now draw it.");
     }
 
     @Test
     void theDebriefQuotesEachHelpAndAThirdHintRulesOutAYes() throws Exception {
         String room = begin();
-        for (String fact : List.of(
-                "scope",
-                "links",
-                "clicks",
-                "peak",
-                "retention",
-                "size",
-                "code",
-                "guessing",
-                "alias",
-                "latency",
-                "failures",
-                "hot",
-                "editing",
-                "budget",
-                "regions",
-                "counts",
-                "abuse",
-                "duplicates",
-                "one-region")) {
-            say(room, Map.of("text", "And " + fact + "?", "turn", "{\"facts\": [\"" + fact + "\"], \"say\": \"\"}"));
-        }
         double links = links(room);
         post(room + "/estimate", Map.of("id", "requests", "text", links + " * 101 / 86400 * 2"));
         post(room + "/estimate", Map.of("id", "codes", "text", links + " * 365 * 5"));
         post(room + "/estimate", Map.of("id", "storage", "text", links + " * 500 B * 365 * 5"));
-        say(room, "Can I have a hint?");
+        post(room + "/hint", Map.of());
+        post(room + "/go", Map.of("step", "design"));
+        post(room + "/hint", Map.of());
+        post(room + "/draw", Map.of("text", "components: {web: {kind: service}}"));
+        post(room + "/hint", Map.of());
         post(room + "/draw", Map.of("text", SOUND));
-        help(room, "Look at the reads.", 1);
-        help(room, "Add a spare machine.", 2);
-        help(room, "Key the table by its code.", 2);
         post(room + "/go", Map.of("step", "deep-dive"));
         for (int dive = 0; dive < 4; dive++) {
-            if (page(room).contains("Tell the interviewer what you expect")) {
+            if (page(room).contains("Enter what you expect")) {
                 post(room + "/run", Map.of("errors", "0", "latency", "25"));
+            }
+            if (dive == 0) {
+                post(room + "/hint", Map.of());
             }
             say(room, Map.of("text", "The other machine takes over."));
             post(room + "/next", Map.of());
@@ -381,18 +299,12 @@ class DesignPagesTest {
         assertThat(page(room))
                 .contains(
                         "Nudge, free Start with the requests in one day.",
-                        "Nudge, counted as a hint Look at the reads.",
-                        "Hint Add a spare machine.",
-                        "Hint Key the table by its code.",
+                        "Nudge, counted as a hint Take the most common request",
+                        "Hint For every click, a service has to wait",
+                        "Nudge, counted as a hint Follow one request",
                         "Hints 3");
         assertThat(select(room, "#outcome")).isEqualTo("No.");
         assertThat(select(room, "#capped")).contains("You took 3 hints.");
-    }
-
-    private static void help(String room, String words, int level) throws Exception {
-        say(
-                room,
-                Map.of("text", "Here is my idea.", "turn", "{\"say\": \"%s\", \"help\": %d}".formatted(words, level)));
     }
 
     @Test
@@ -418,13 +330,12 @@ class DesignPagesTest {
         assertThat(page(post(room + "/edit", Map.of("at", "hot", "name", "Link cache"))))
                 .contains("Link cache");
         post(room + "/go", Map.of("step", "deep-dive"));
-        assertThat(say(room, "which cache died?")).contains("this hits Link cache.");
+        assertThat(select(room, "#stage h2")).contains("this hits Link cache.");
 
         assertThat(page(post(room + "/go", Map.of("step", "wrap-up"))))
                 .contains("end up with the same code?")
                 .doesNotContain("See how it went");
-        assertThat(say(room, "The code is the primary key, so the second insert fails and we draw another."))
-                .contains("next question");
+        say(room, "The code is the primary key, so the second insert fails and we draw another.");
         assertThat(page(post(room + "/next", Map.of()))).contains("Let's wrap up.", "See how it went");
     }
 
@@ -475,7 +386,7 @@ class DesignPagesTest {
                 .doesNotContain("<b>POST</b> /links<");
         post(room + "/go", Map.of("step", "deep-dive"));
         post(room + "/edit", Map.of("what", "move", "pin", "yes", "at", "web", "x", "4321", "y", "7"));
-        assertThat(api.get(room).body()).contains("Tell the interviewer what you expect", "translate(4321 7)");
+        assertThat(api.get(room).body()).contains("Enter what you expect", "translate(4321 7)");
         post(room + "/run", Map.of("errors", "0", "latency", "25"));
         post(room + "/say", Map.of("text", "The other machine takes over."));
         post(room + "/end", Map.of());

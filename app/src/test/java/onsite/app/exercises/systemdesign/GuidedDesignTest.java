@@ -123,6 +123,9 @@ class GuidedDesignTest {
         assertThat(post("/probe", Map.of()).select("#guide").text()).doesNotContain("Ask me a question");
         assertThat(go("estimate").select("#guide").text()).contains("Ask me a question");
         assertThat(lastLine(post("/hint", Map.of()))).startsWith("Start with the requests in one day.");
+        assertThat(lastLine(post("/hint", Map.of("given", "0"))))
+                .as("a double click")
+                .startsWith("Start with");
         assertThat(lastLine(post("/hint", Map.of()))).isEqualTo("There are no more hints for this part.");
     }
 

@@ -111,7 +111,7 @@ class ModelLedDesignTest {
     }
 
     /// @param input in which `'` stands for `"`
-    private void willCall(String tool, String input) {
+    static ChatServer.Response calling(String tool, String input) {
         ObjectNode delta = JSON.createObjectNode();
         delta.putArray("tool_calls")
                 .addObject()
@@ -125,7 +125,11 @@ class ModelLedDesignTest {
                         JSON.createObjectNode()
                                 .put("input", input.replace('\'', '"'))
                                 .toString());
-        script.add(new ChatServer.Response(200, chunk(delta, "tool_calls") + "data: [DONE]\n\n"));
+        return new ChatServer.Response(200, chunk(delta, "tool_calls") + "data: [DONE]\n\n");
+    }
+
+    private void willCall(String tool, String input) {
+        script.add(calling(tool, input));
     }
 
     private void willFail() {
@@ -143,13 +147,17 @@ class ModelLedDesignTest {
     }
 
     /// Follows the turn as the page does.
-    private Document afterTurn() throws Exception {
+    static void awaitTurn(ApiClient api, String room) throws Exception {
         HttpResponse<String> progress = api.form(room + "/observe", Map.of("seen", "-1"));
         while (progress.statusCode() == 200) {
             String version = JSON.readTree(progress.body()).path("version").asText();
             progress = api.form(room + "/observe", Map.of("seen", version));
         }
         assertThat(progress.statusCode()).isEqualTo(204);
+    }
+
+    private Document afterTurn() throws Exception {
+        awaitTurn(api, room);
         return page();
     }
 
@@ -360,6 +368,11 @@ class ModelLedDesignTest {
                 .mapToInt(request -> request.text().length()
                         + request.body().path("tools").toString().length())
                 .sum();
+        String earlier = chat.requests().get(1).text();
+        assertThat(chat.requests().get(2).text())
+                .as("a provider can cache it")
+                .startsWith(
+                        earlier.substring(0, earlier.lastIndexOf("Onsite, now")).strip());
         assertThat(characters / 4).isLessThan(60_000);
     }
 }

@@ -131,10 +131,19 @@ class PastedDesignsTest {
         return send(question, Map.of("level", "senior"));
     }
 
-    /// @return the interviewer's last line
-    private String say(String room, String text) throws Exception {
+    private void say(String room, String text) throws Exception {
+        press(room, "/say", Map.of("text", text));
+    }
+
+    /// @return the answer, without the question before it
+    private String lookUp(String room, String fact) throws Exception {
+        return press(room, "/fact", Map.of("id", fact)).split("” ", 2)[1];
+    }
+
+    /// @return the conversation's last line
+    private String press(String room, String action, Map<String, String> fields) throws Exception {
         clock.pass(Duration.ofMinutes(1));
-        Document page = page(send(room + "/say", Map.of("text", text)));
+        Document page = page(send(room + action, fields));
         assertClaimsNoMeasurement(page);
         return page.select("#talk-log .prose").getLast().text();
     }
@@ -178,16 +187,15 @@ class PastedDesignsTest {
         String room = begin(question);
         assertThat(page(room).select("#whiteboard, [role=timer]")).hasSize(2);
         assertThat(page(room).text()).doesNotContain(SCALE, DIVE);
-        assertThat(say(room, "How many users are there?")).startsWith(SCALE);
-        assertThat(say(room, "Do we need to support offline editing?")).contains("No, leave that out.");
-        assertThat(say(room, "What latency do we need?")).endsWith("Assume a number, and state it.");
+        assertThat(lookUp(room, "scale")).startsWith(SCALE);
+        assertThat(lookUp(room, "answer-3")).contains("No, leave that out.");
+        assertThat(lookUp(room, "targets")).endsWith("Assume a number, and state it.");
         assertThat(page(room).select("#confirmed li")).hasSize(2);
-        assertThat(say(room, "Let's move on.")).contains("at peak?");
+        assertThat(press(room, "/go", Map.of("step", "estimate"))).contains("at peak?");
         say(room, "40M people times 200 edits a day is about 100,000 a second.");
-        say(room, "Let's move on.");
+        press(room, "/go", Map.of("step", "design"));
         send(room + "/draw", Map.of("text", DRAWING));
-        assertThat(say(room, "Is my drawing right?")).startsWith("Show me that it works.");
-        assertThat(say(room, "Can I have a hint?")).startsWith("Follow one write");
+        assertThat(press(room, "/hint", Map.of())).startsWith("Follow one write");
         assertThat(api.get("/api/v1/briefings/"
                                 + id(page("/mocks")
                                         .expectFirst("a[href^=/interview/session/]")
@@ -218,7 +226,7 @@ class PastedDesignsTest {
     @Test
     void wordsWithoutADrawingGetNoYes() throws Exception {
         String room = begin(paste(QUESTION));
-        assertThat(say(room, "How many users do we have?")).endsWith("Assume a number, and state it.");
+        assertThat(lookUp(room, "scale")).endsWith("Assume a number, and state it.");
         explain(room);
         Document unread = finish(room);
         new PastedReadings(api).read(subject(unread), ScriptedReader.grading("yes"));
@@ -253,7 +261,7 @@ class PastedDesignsTest {
 
         String retry = send("/interview/session/" + id(subject) + "/retry", Map.of("item", "0", "before", before));
 
-        assertThat(say(retry, "How many users do we have?")).startsWith(SCALE);
+        assertThat(lookUp(retry, "scale")).startsWith(SCALE);
         assertClaimsNoMeasurement(page(send(retry + "/end", Map.of())));
     }
 
@@ -263,7 +271,7 @@ class PastedDesignsTest {
         String room = begin(question);
         clock.pass(Duration.ofMinutes(1));
         edit(question, Map.of("text", "Design Notion", "scale", "Nine people use it."));
-        assertThat(say(room, "How many users do we have?")).startsWith(SCALE);
+        assertThat(lookUp(room, "scale")).startsWith(SCALE);
 
         String deleted = send(form(question) + "/delete", Map.of());
         assertThat(api.get(question).statusCode()).isEqualTo(404);
@@ -275,7 +283,7 @@ class PastedDesignsTest {
 
         assertThat(send(page(deleted).expectFirst("form[role=status]").attr("action"), Map.of()))
                 .isEqualTo(question);
-        assertThat(say(begin(question), "How many users do we have?")).startsWith("Nine people use it.");
+        assertThat(lookUp(begin(question), "scale")).startsWith("Nine people use it.");
 
         assertThat(page("/erase").text()).contains("Pasted design question", "Design Notion");
         assertThat(page(room).text()).contains(QUESTION, DIVE, verdict);
@@ -388,17 +396,12 @@ class PastedDesignsTest {
                 .contains("tiny proposed these facts", "within 200 ms");
 
         String room = begin(question);
-        model.behave(
-                _ -> ChatServer.saying("{\"facts\": [\"targets\"], \"say\": \"What else do you need?\", \"help\": 0}"));
-        assertThat(say(room, "Does typing have to feel snappy for the others?"))
-                .contains("Others see an edit within 200 ms.");
-        send(room + "/draw", Map.of("text", DRAWING));
-        model.behave(_ -> ChatServer.saying("{\"say\": \"Walk me through one edit.\", \"help\": 0}"));
-        assertThat(say(room, "The editor service orders the edits. Does that make sense?"))
-                .isEqualTo("Walk me through one edit.");
+        model.behave(_ -> ChatServer.saying("Within 200 ms."));
+        say(room, "Does typing have to feel snappy for the others?");
+        ModelLedDesignTest.awaitTurn(api, room);
+        assertThat(page(room).select("#talk-log .prose").getLast().text()).isEqualTo("Within 200 ms.");
         assertThat(model.requests().getLast().text())
-                .contains("Nothing runs or measures this design")
-                .doesNotContain("fails at peak");
+                .contains("Others see an edit within 200 ms.", "Nothing can simulate this design");
     }
 
     @Test
@@ -478,7 +481,7 @@ class PastedDesignsTest {
     @Test
     void theDebriefHasTheFactsThatWereNeverToldAndNoOthers() throws Exception {
         String room = begin(pasteWithFacts());
-        say(room, "How many users are there?");
+        lookUp(room, "scale");
 
         send(room + "/end", Map.of("review", "yes"));
 

@@ -14,7 +14,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.stream.Collectors;
@@ -23,8 +22,6 @@ import onsite.app.ApiClient;
 import onsite.app.FeatureRegistry;
 import onsite.app.RoundSample;
 import onsite.app.Server;
-import onsite.app.TestContent;
-import onsite.app.exercises.systemdesign.DesignEntries;
 import onsite.app.platform.context.Feature;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.registry.ExerciseStage;
@@ -33,24 +30,14 @@ import onsite.app.platform.roundformats.RoundFormat;
 import onsite.app.platform.rounds.KeptMeasurement;
 import onsite.app.platform.rounds.MockEvent;
 import onsite.app.platform.rounds.MockEventLog;
-import onsite.app.platform.rounds.RoundEntries;
 import onsite.app.platform.rounds.RoundPlan;
-import onsite.app.platform.session.SessionEventLog;
 import onsite.app.platform.store.Journal;
 import onsite.app.platform.store.SessionId;
-import onsite.app.platform.store.SubmissionId;
 import onsite.app.platform.text.RecordJson;
-import onsite.coach.session.TimedEvent;
 import onsite.debrief.Measured;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Slug;
-import onsite.exercise.interview.Level;
 import onsite.exercise.interview.RoundType;
-import onsite.interviewer.Reply;
-import onsite.systemdesign.DesignInterview;
-import onsite.systemdesign.DesignInterviewCatalog;
-import onsite.systemdesign.ScaleRandomizer;
-import onsite.systemdesign.session.DesignEvent;
 import org.jsoup.Jsoup;
 
 /// Plays the steps of one conversation of `conversations.txt`, and says what each one stored, without any words.
@@ -92,12 +79,10 @@ abstract class ConversationPlayer {
         this.clock = clock;
     }
 
-    /// @param heading a format with a script; a type of round and its questions; or `design` and a slug
+    /// @param heading a format with a script, or a type of round and its questions
     static ConversationPlayer begin(Server server, StoppedClock clock, String heading) throws Exception {
         List<String> words = List.of(heading.split(" "));
-        return words.getFirst().equals("design")
-                ? new OfDesign(server, clock, words.getLast())
-                : new OfRound(server, clock, words.getFirst(), words.subList(1, words.size()));
+        return new OfRound(server, clock, words.getFirst(), words.subList(1, words.size()));
     }
 
     abstract String address();
@@ -323,79 +308,6 @@ abstract class ConversationPlayer {
                     .map(kept -> ConversationPlayer.describe(kept.measured(), kept.counts()))
                     .findFirst()
                     .orElse("no result");
-        }
-    }
-
-    private static final class OfDesign extends ConversationPlayer {
-        private static final DesignInterviewCatalog DESIGNS = DesignInterviewCatalog.read(TestContent.FEW);
-
-        private final SubmissionId id;
-        private final String slug;
-
-        OfDesign(Server server, StoppedClock clock, String slug) {
-            super(server, clock);
-            this.id = SubmissionId.next(clock.instant(), new SecureRandom());
-            this.slug = slug;
-            DesignInterview interview =
-                    Objects.requireNonNull(DESIGNS.interviews().get(new Slug(slug)));
-            var begin = new DesignEvent.Begin(
-                    slug,
-                    Optional.of(Level.SENIOR),
-                    ScaleRandomizer.text(interview.scale(Level.SENIOR)),
-                    "",
-                    true,
-                    "",
-                    "",
-                    "",
-                    true);
-            new SessionEventLog<>(journal, DesignEntries.KIND).append(id, new TimedEvent<>(begin, clock.instant()));
-        }
-
-        @Override
-        String address() {
-            return "/design/" + slug + "/" + id.text();
-        }
-
-        @Override
-        int act(String action, Map<String, String> fields) throws Exception {
-            if (fields.containsKey("correct")) {
-                List<String> said = Jsoup.parse(page()).select("[id^=said-]").eachAttr("id");
-                fields.put("correct", said.isEmpty() ? "" : said.getLast().substring("said-".length()));
-            }
-            return super.act(action, fields);
-        }
-
-        @Override
-        List<String> events() {
-            return new SessionEventLog<>(journal, DesignEntries.KIND)
-                    .find(id).orElseThrow().events().stream()
-                            .skip(1)
-                            .map(event -> describe(event.event()))
-                            .toList();
-        }
-
-        private static String describe(DesignEvent event) {
-            if (!(event instanceof DesignEvent.Talk talk)) {
-                return words(
-                        event.getClass().getSimpleName().toLowerCase(Locale.ROOT),
-                        RecordJson.tree((Record) event).path("id").asText());
-            }
-            Reply reply = talk.reply();
-            return words(
-                    talk.explains() ? "explain" : "talk",
-                    "->",
-                    reply.move().id(),
-                    reply.facts().isEmpty() ? "" : "facts=" + String.join(" ", reply.facts()),
-                    help(String.valueOf(reply.help())),
-                    reply.model().isEmpty() ? "" : "by-model");
-        }
-
-        @Override
-        String score() throws Exception {
-            var score =
-                    journal.results(RoundEntries.SESSION_SCORE).all(id.text()).getFirst();
-            return ConversationPlayer.describe(
-                    score.measurement().measured(), score.measurement().counts());
         }
     }
 }

@@ -35,7 +35,7 @@ class RecordedConversationsTest {
     private static final String RESULT = "    ";
 
     /// One for each policy of the interviewer.
-    private static final List<String> MAIN_FORMATS = List.of("coding", "behavioral", "design");
+    private static final List<String> MAIN_FORMATS = List.of("coding", "behavioral");
 
     private static final ConversationPlayer.StoppedClock CLOCK = new ConversationPlayer.StoppedClock();
 

@@ -237,7 +237,8 @@ class StoredConversationTest {
 
         Document page = page(room);
 
-        assertThat(page.select("#talk-log").text()).containsSubsequence("Peak?", "Do you mean this?", "I have 3,500/s");
+        assertThat(page.select("#talk-log").text())
+                .containsSubsequence("Peak?", "Do you mean this?", "about 3,500 a second");
         assertThat(saved("design/" + session.text()))
                 .contains("Do you mean this?")
                 .doesNotHaveDuplicates();

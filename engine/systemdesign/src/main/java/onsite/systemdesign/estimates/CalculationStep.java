@@ -17,7 +17,7 @@ public record CalculationStep(String text, Optional<Quantity> result, String tro
     private static final int LINES_MAX = 40;
     private static final Pattern EQUALS = Pattern.compile("=>|->|→|~=|=|(?<=[\\w)] ?)≈");
     private static final Pattern LABEL = Pattern.compile("^\\p{L}[^=:]*:");
-    static final Pattern COMMENT = Pattern.compile("(#|//).*|\\([^()\\d+*×/÷]*\\)");
+    public static final Pattern COMMENT = Pattern.compile("(#|//).*|\\([^()\\d+*×/÷]*\\)");
 
     /// Matches an operator that continues from the previous result: `= 300M / 86,400`.
     private static final Pattern GOES_ON = Pattern.compile("[*×·÷+]|\\s[x-]\\s|/\\s*[\\d(]");

@@ -28,8 +28,8 @@ public record Quantity(double value, int bytes, Map<Time, Integer> times) {
         MONTH("month", 2_592_000),
         YEAR("year", 31_536_000);
 
-        final String symbol;
-        final double seconds;
+        public final String symbol;
+        public final double seconds;
 
         Time(String symbol, double seconds) {
             this.symbol = symbol;
@@ -56,7 +56,7 @@ public record Quantity(double value, int bytes, Map<Time, Integer> times) {
     }
 
     /// Multiplies without canceling units: 86,400 s/day stays as it is.
-    Quantity times(Quantity other) {
+    public Quantity times(Quantity other) {
         return new Quantity(value * other.value, bytes + other.bytes, powers(other, 1));
     }
 
@@ -67,7 +67,7 @@ public record Quantity(double value, int bytes, Map<Time, Integer> times) {
 
     /// Divides with the conventions of estimates: counts are per day by default, and 86,400 (or 100,000) means the
     /// seconds in a day.
-    Quantity dividedBy(Quantity other) {
+    public Quantity dividedBy(Quantity other) {
         boolean isDaily = times.equals(Map.of(Time.DAY, -1));
         boolean isSeconds = other.value == 86_400 || other.value == 100_000;
         boolean isPlain = other.isNumber() || other.times.equals(Map.of(Time.SECOND, 1));
@@ -88,17 +88,17 @@ public record Quantity(double value, int bytes, Map<Time, Integer> times) {
         return per(other);
     }
 
-    Quantity withValue(double changed) {
+    public Quantity withValue(double changed) {
         return new Quantity(changed, bytes, times);
     }
 
     /// Cancels time units against each other, such as years against days.
-    Quantity reduced() {
+    public Quantity reduced() {
         return timePower() != 0 || times.isEmpty() ? this : new Quantity(inBaseUnits(), bytes, Map.of());
     }
 
     /// @throws IllegalArgumentException if the dimensions differ, such as a rate and a size
-    Quantity plus(Quantity other, int sign) {
+    public Quantity plus(Quantity other, int sign) {
         // Candidates omit "/s" from some terms.
         Map<Time, Integer> rate = Map.of(Time.SECOND, -1);
         if (isNumber() && other.times.equals(rate) && other.bytes == 0
