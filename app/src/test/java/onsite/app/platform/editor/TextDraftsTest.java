@@ -137,18 +137,14 @@ class TextDraftsTest {
     }
 
     @Test
-    void anEstimateThatIsSaidAloudReplacesItsDraft() throws Exception {
+    void anEstimateCountsAsItIsTypedAndAPostedOneReplacesItsDraft() throws Exception {
         String room = post("/design/url-shortener", Map.of("level", "junior"));
         post(room + "/go", Map.of("step", "estimate"));
         String address = room + "/drafts/estimate-requests";
         type(address, "2 + 2", 1);
         assertThat(page(room).select("#sum-requests").attr("data-text")).isEqualTo("2 + 2");
 
-        post(
-                room + "/say",
-                Map.of("text", "Requests at peak: 100,000 a day times 101, over 86,400 seconds, times two."));
-        assertThat(draft(address)).as("while it's only proposed").isEqualTo("2 + 2");
-        post(room + "/accept", Map.of());
+        post(room + "/estimate", Map.of("id", "requests", "text", "100,000 * 101 / 86,400 * 2"));
         String heard = page(room).select("#sum-requests").attr("data-text");
         assertThat(heard).contains("86");
         assertThat(draft(address)).isEqualTo(heard);
