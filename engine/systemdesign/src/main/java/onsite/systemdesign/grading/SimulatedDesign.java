@@ -272,11 +272,12 @@ final class SimulatedDesign {
                 .filter(run -> run.getKey().startsWith(DesignSimulator.MACHINE))
                 .findFirst()
                 .map(run -> {
-                    String part = MetricFormat.label(run.getKey().substring(DesignSimulator.MACHINE.length()));
+                    String lost = run.getKey().substring(DesignSimulator.MACHINE.length());
+                    String part = MetricFormat.label(lost);
                     String text = "When %s lost a machine, %s."
                             .formatted(
                                     part, MetricFormat.clause(run.getValue(), interview.objectives(), session.scale()));
-                    return DesignFinding.of(name, "Failed", text, assumptions.ofFailedRun(run.getValue()))
+                    return DesignFinding.of(name, "Failed", text, assumptions.ofLostMachine(lost, run.getValue()))
                             .failing(text);
                 })
                 .or(() -> Optional.of(DesignFinding.of(

@@ -66,7 +66,7 @@ public record ResultAssumptions(
         return join(ofFailure(), defaults(openSettings(Set.of(Decision.Name.KEY))));
     }
 
-    /// For a run at peak that missed an objective, or one without a machine.
+    /// For a run at peak that missed an objective.
     public List<String> ofFailedRun(SimulationOutcome outcome) {
         Predicate<String> isStrained = part -> outcome.busy().getOrDefault(part, 0.0) >= BUSY
                 || (part.equals(outcome.bottleneck()) && outcome.capacity() * BUSY <= outcome.load());
@@ -81,6 +81,13 @@ public record ResultAssumptions(
                 sentence("Onsite chose the capacity of %s.", labels(limited)),
                 defaults(frequencies(isStrained)),
                 defaults(openSettings(Set.of(Decision.Name.BEFORE_REPLY))));
+    }
+
+    /// For a run in which this part lost a machine. Its size decides that, however busy it is.
+    public List<String> ofLostMachine(String part, SimulationOutcome outcome) {
+        return join(
+                ofFailedRun(outcome).stream(),
+                noted(note -> note.isSize() && note.subject().part().equals(part)));
     }
 
     public List<String> ofFailedFault(DeepDiveQuestion dive, SimulationOutcome outcome) {
