@@ -14,7 +14,6 @@
     <dependency><groupId>onsite</groupId><artifactId>career</artifactId></dependency>
     <dependency><groupId>onsite</groupId><artifactId>codebase</artifactId></dependency>
     <dependency><groupId>onsite</groupId><artifactId>localmodels</artifactId></dependency>
-    <dependency><groupId>onsite</groupId><artifactId>rubrics</artifactId></dependency>
     <dependency><groupId>onsite</groupId><artifactId>interviewer</artifactId></dependency>
     <dependency><groupId>onsite</groupId><artifactId>simulation</artifactId></dependency>
     <dependency><groupId>onsite</groupId><artifactId>systemdesign</artifactId></dependency>

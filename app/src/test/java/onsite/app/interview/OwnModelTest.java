@@ -77,7 +77,7 @@ class OwnModelTest {
     @BeforeEach
     void turnOn() throws Exception {
         chat.connect(api, KEY);
-        decide("{'say':''}");
+        chat.behave(_ -> ChatServer.saying("(silent)"));
     }
 
     @AfterEach
@@ -106,11 +106,6 @@ class OwnModelTest {
     /// Returns the reply; empty if there's none.
     private static String ask(String round, String text) throws Exception {
         return new RoundClient(api, round).say(text);
-    }
-
-    /// @param turn with single quotes
-    private void decide(String turn) {
-        chat.behave(_ -> ChatServer.saying(turn.replace('\'', '"')));
     }
 
     private static String say(String round, String route, String text) throws Exception {
@@ -142,30 +137,6 @@ class OwnModelTest {
         assertThat(new RoundClient(api, round).reply()).isEqualTo("Up to a million.");
         assertThat(page(round)).contains("AI: your assistant");
         assertThat(chat.requests()).isEmpty();
-    }
-
-    @Test
-    void inADesignItOnlyKnowsWhatTheCandidateFoundOut() throws Exception {
-        String room = post("/design/url-shortener", Map.of());
-        decide("{'facts':['retention'],'say':''}");
-        say(room, "/say", "How long do links live?");
-        decide("{'say':'Why that one?','help':0,'topic':'data'}");
-
-        assertThat(say(room, "/say", "We could go with Postgres.")).contains(MARK, "Why that one?");
-        assertThat(chat.requests().getLast().text())
-                .contains("five years", "Postgres")
-                .doesNotContain("7 characters", "50 ms");
-
-        decide("{'say':'Fair enough. How big does it get?','help':0}");
-        assertThat(say(room, "/say", "It has transactions.")).contains("Fair enough. How big does it get?");
-
-        decide("Sure!");
-        assertThat(say(room, "/say", "Is there a peak?"))
-                .contains("twice the average", "tiny didn't follow its instructions.");
-        assertThat(say(room, "/say", "Do links expire?")).doesNotContain("follow its instructions");
-        int requests = chat.requests().size();
-        say(room, "/say", "What's the budget?");
-        assertThat(chat.requests()).as("after two failures").hasSize(requests);
     }
 
     @Tag("long")
@@ -302,7 +273,7 @@ class OwnModelTest {
         assertThat(chat.requests()).isEmpty();
 
         chat.failCheck();
-        assertThat(pressCheck()).startsWith("Failed.").contains("built-in interviewer");
+        assertThat(pressCheck()).startsWith("Failed.").contains("rounds are guided");
         assertThat(api.form("/language-model/offer", Map.of()).body()).contains("weak failed the check");
         assertThat(page("/setup")).contains("not interviewing");
         chat.requests().clear();
@@ -335,28 +306,6 @@ class OwnModelTest {
         ask(round, "Are there duplicates?");
         post(round + "/end", Map.of());
         assertThat(Jsoup.parse(page(round)).select("#usage").text()).contains("2 requests, 5,000 tokens (80% cached)");
-    }
-
-    @Test
-    void aRequestStartsLikeTheOneBeforeAndMarksWhatWasTranscribed() throws Exception {
-        decide("{'say':'Go on.','help':0}");
-        String room = post("/design/url-shortener", Map.of());
-        post(room + "/say", Map.of("text", "For the links I think I would use", "spoken", "yes"));
-        post(room + "/say", Map.of("text", "post grass with a read replica.", "spoken", "yes"));
-        post(room + "/observe", Map.of("quiet", "yes"));
-        post(room + "/say", Map.of("text", "Hmm, let me think for a second.", "spoken", "yes"));
-        say(room, "/say", "Each link is one row, keyed by its code.");
-
-        assertThat(Jsoup.parse(page(room)).select("#talk-log .me .prose").eachText())
-                .hasSize(3)
-                .contains("For the links I think I would use post grass with a read replica.");
-        assertThat(chat.requests()).hasSize(2);
-        String first = chat.requests().getFirst().text();
-        String second = chat.requests().getLast().text();
-        assertThat(second).startsWith(first.substring(0, first.indexOf("read replica")));
-        assertThat(second)
-                .containsPattern("replica.\",\\s+\"transcribed")
-                .doesNotContainPattern("its code.\",\\s+\"transcribed");
     }
 
     @Test

@@ -69,15 +69,6 @@ public record Brief(
         return NEEDS_QUESTION.matcher(answer).lookingAt();
     }
 
-    /// The statement's paragraphs, each on one line, without headings, tables and code.
-    List<String> paragraphs() {
-        String prose = statement.replaceAll("(?ms)^```.*?^```|^[#|][^\\n]*", "");
-        return Stream.of(prose.split("\n\\s*\n|\n- "))
-                .map(each -> each.replaceAll("\\s+", " ").strip())
-                .filter(each -> !each.isEmpty())
-                .toList();
-    }
-
     /// For a round in which code can't be run.
     public Brief withoutRuns() {
         return new Brief(statement, facts, approach, hints, firstHint, followUps, complexity, agenda.withoutRuns());

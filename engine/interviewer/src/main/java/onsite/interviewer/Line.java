@@ -21,12 +21,6 @@ public record Line(Speaker speaker, Move move, Topic topic, String words, int he
         return new Line(Speaker.CANDIDATE, Move.SPEAK, Topic.NONE, words, 0, "", false);
     }
 
-    /// A message that got this reply.
-    public static Line candidate(String words, Reply reply) {
-        Topic topic = reply.topic() instanceof Topic.Unfinished ? reply.topic() : Topic.NONE;
-        return new Line(Speaker.CANDIDATE, Move.SPEAK, topic, words, 0, "", false);
-    }
-
     /// The reply's answer and its words, as paragraphs.
     public static Line of(Reply reply) {
         return of(reply, "\n\n");

@@ -30,11 +30,6 @@ public record Reply(Move move, Topic topic, List<String> facts, String answer, S
         return new Reply(move, topic, List.of(), "", words, 0, "");
     }
 
-    /// Says a line again. A model's words stay its own.
-    public static Reply repeating(Line line) {
-        return of(Move.ANSWER, line.words()).by(line.model());
-    }
-
     /// The same reply, with a sentence in front.
     public Reply after(String sentence) {
         return new Reply(move, topic, facts, answer, (sentence + " " + words).strip(), help, model);

@@ -16,7 +16,7 @@ import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 
-/// Reads this package's rubrics and prompts.
+/// Reads this package's texts.
 public final class Resources {
     public static final ObjectMapper JSON = new ObjectMapper();
 

@@ -12,8 +12,6 @@ import onsite.exercise.text.HumanFormat;
 /// Detects a story that's told again in mostly the same words. It compares three-word phrases, so two stories about one
 /// project can share their vocabulary and their opening. It misses a story that's reworded throughout.
 public final class Retelling {
-    public static final String OBJECTION = "You told me that one. Do you have another?";
-
     private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{N}]+");
 
     /// A shorter message is a reply that can fit several stories.

@@ -1,11 +1,8 @@
-/// What the interviewer and the tutor ask a language model, and what the interviewer asks without one. Grading is in
-/// `onsite.debrief`.
+/// Plain-text requests to a language model, and facts about stories. Knows nothing about HTTP or storage.
 ///
-/// [TurnRequest] lets a model choose prepared facts and speak for itself, [TutorRequest] makes it a tutor, and
-/// [RouteRequest] asks how requests travel through a design. The prompts are resources.
-///
-/// Without a model, [Prober] picks the next question from the [Rubric] for that [AnswerType], and [StoryCues] guesses
-/// what a story has covered. [Retelling] detects a story that's told again.
+/// - [TutorRequest] is what the tutor asks, and [TutorTurn] reads the reply.
+/// - [JsonReplies] finds the JSON in any model's reply, and [ChatModel] stands for the model.
+/// - [Principles] says what a story has to show, and [Retelling] notices one that was told before.
 @NullMarked
 package onsite.rubrics;
 

@@ -11,7 +11,6 @@ import onsite.coach.mock.TargetComplexity;
 import onsite.exercise.ComplexityClass;
 import onsite.exercise.Problem;
 import onsite.exercise.Verdict;
-import onsite.interviewer.Costs;
 import onsite.interviewer.Intent;
 import onsite.interviewer.Move;
 import onsite.migrations.json.Journal;

@@ -8,7 +8,6 @@ import onsite.exercise.Problem;
 import onsite.exercise.Verdict;
 import onsite.exercise.interview.RoundType;
 import onsite.interviewer.Brief;
-import onsite.interviewer.Costs;
 import onsite.interviewer.Intent;
 import onsite.interviewer.SaidLine;
 import onsite.migrations.advice.Answer;

@@ -13,7 +13,6 @@ import java.util.stream.Stream;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.interview.Grade;
 import onsite.exercise.interview.RoundType;
-import onsite.interviewer.Costs;
 import onsite.interviewer.Intent;
 import onsite.interviewer.Move;
 import onsite.interviewer.Reply;

@@ -10,7 +10,6 @@ import onsite.interviewer.Brief;
 import onsite.interviewer.Intent;
 import onsite.interviewer.SaidLine;
 import onsite.localmodels.questions.KeywordMatcher;
-import onsite.rubrics.Turn;
 
 /// Rebuilds the replies to messages of earlier versions, which stored a decision instead of words.
 record OldMessageTranscript(Brief brief, OldItem item, OldRound round) {
@@ -51,7 +50,7 @@ record OldMessageTranscript(Brief brief, OldItem item, OldRound round) {
         String last = decided.hint()
                 ? offer(seq)
                 : decided.unknown()
-                        ? (asked.isEmpty() ? Turn.UNSPECIFIED : Turn.REST_UNSPECIFIED)
+                        ? (asked.isEmpty() ? "I haven't specified that. What would you assume?" : "If that leaves anything open, tell me what you'd assume.")
                         : decided.question().isEmpty() ? reaction : decided.question();
         return Stream.concat(facts.distinct(), Stream.of(last))
                 .collect(Collectors.joining("\n\n"))

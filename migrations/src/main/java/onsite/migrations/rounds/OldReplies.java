@@ -10,7 +10,6 @@ import onsite.exercise.Signature;
 import onsite.exercise.interview.RoundType;
 import onsite.exercise.text.HumanFormat;
 import onsite.interviewer.Brief;
-import onsite.interviewer.Costs;
 import onsite.migrations.rounds.CodingEvidence.Attempt;
 import onsite.migrations.rounds.OldItem.Approach;
 

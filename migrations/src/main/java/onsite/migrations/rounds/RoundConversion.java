@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import onsite.interviewer.Costs;
 import onsite.interviewer.SavedLines;
 import onsite.migrations.Exercises;
 import onsite.migrations.json.Database;

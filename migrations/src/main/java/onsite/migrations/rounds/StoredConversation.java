@@ -11,8 +11,6 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import onsite.exercise.InterviewerNotes.Question;
 import onsite.interviewer.Brief;
-import onsite.interviewer.ComplexityClaim;
-import onsite.interviewer.Costs;
 import onsite.interviewer.Intent;
 import onsite.interviewer.Line;
 import onsite.interviewer.Move;
@@ -74,7 +72,7 @@ record StoredConversation(Journal journal, OldRound round, OldItem item, List<Br
 
     /// An app sent an approach's complexity in fields of its own.
     static String words(String approach, Costs costs) {
-        String words = (approach + "\n" + (ComplexityClaim.in(approach).isEmpty() ? costs.sentence() : "")).strip();
+        String words = (approach + "\n" + (ComplexityMention.isIn(approach) ? "" : costs.sentence())).strip();
         return words.isEmpty() ? "…" : words;
     }
 

@@ -52,7 +52,7 @@ record InterviewTools(
             "predict",
             "next_dive",
             "settle",
-            "trace",
+            "confirm",
             "extra_problem");
     private static final int SEEDS = 1_000_000;
 

@@ -39,8 +39,7 @@ final class RemoteInterview {
                     "/next",
                     "settle",
                     "/settle",
-                    "trace",
-                    "/trace"));
+                    "confirm", "/confirm"));
 
     private final LocalServerClient server;
 

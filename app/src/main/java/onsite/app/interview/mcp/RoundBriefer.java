@@ -44,8 +44,9 @@ record RoundBriefer(MockContext mocks, DesignRooms designs, UserContext user, Ro
             - note: api, data. The candidate's API, or their tables and keys, in their own words.
             - predict: the fields that the deep dive lists. This runs its simulation.
             - next_dive: no fields.
+            - confirm: no fields. After a submission, Onsite reads the design back. Use it only if the candidate agrees.
             Save a drawing with `run`. You may turn the candidate's description into YAML, but add nothing to it.
-            After a submission, the interviewer says the design back. Pass the candidate's answer to `say`.""";
+            Pass the candidate's words to `say` before you quote them for a simulation.""";
 
     RoundBriefing briefing() {
         Optional<RoundExerciseState> current = !round.ended() ? round.current() : Optional.empty();
@@ -60,8 +61,8 @@ record RoundBriefer(MockContext mocks, DesignRooms designs, UserContext user, Ro
         Optional<DesignRooms.Snapshot> design = designs.snapshot(user, item.room());
         if (design.isPresent()) {
             DesignRooms.Snapshot it = design.get();
-            return briefing(
-                    Kind.DESIGN, item.room(), it.request().statement() + "\n\n" + DESIGN, it.lines(), it.screen());
+            String setup = interviewer().map(each -> setup(each, DESIGN)).orElse("");
+            return briefing(Kind.DESIGN, item.room(), setup, it.lines(), it.screen());
         }
         InterviewSnapshot talk = InterviewSnapshot.of(mocks, user, round).orElseThrow();
         if (talk.interviewer().isEmpty()) {
@@ -90,7 +91,9 @@ record RoundBriefer(MockContext mocks, DesignRooms designs, UserContext user, Ro
 
     /// Empty once the round is over, and for an exercise that needs the browser.
     Optional<Interviewer> interviewer() {
-        return InterviewSnapshot.of(mocks, user, round).flatMap(InterviewSnapshot::interviewer);
+        return round.current()
+                .flatMap(item -> designs.interviewer(user, item.room()))
+                .or(() -> InterviewSnapshot.of(mocks, user, round).flatMap(InterviewSnapshot::interviewer));
     }
 
     private String browserActions(RoundExerciseState item) {

@@ -24,7 +24,6 @@ import onsite.exercise.Problem;
 import onsite.exercise.Submission;
 import onsite.localmodels.questions.StatementSentenceAnswers;
 import onsite.rubrics.Exchange;
-import onsite.rubrics.TurnRequest;
 import onsite.rubrics.TutorRequest;
 import onsite.rubrics.TutorTurn;
 
@@ -98,14 +97,8 @@ final class TutorConversation {
                 .code()
                 .map(each -> new NumberedSource(each).listing())
                 .orElse("");
-        var turn = new TurnRequest(
-                topic.name() + "\n\n" + topic.statement(),
-                facts,
-                new LinkedHashMap<>(),
-                notes(isHidden),
-                code,
-                conversation);
-        return new TutorRequest(turn, isHidden && fails()).text();
+        String statement = topic.name() + "\n\n" + topic.statement();
+        return new TutorRequest(statement, facts, notes(isHidden), code, conversation, isHidden && fails()).text();
     }
 
     private SequencedMap<String, String> notes(boolean isHidden) {

@@ -10,7 +10,7 @@ import onsite.debrief.Round;
 import onsite.exercise.interview.Level;
 import onsite.exercise.interview.Question;
 import onsite.interviewer.Probes;
-import onsite.rubrics.Rubrics;
+import onsite.rubrics.Principles;
 
 /// Describes, for the interviewer and for a reader, a question of the question bank.
 public final class QuestionAnswers {
@@ -34,7 +34,7 @@ public final class QuestionAnswers {
         question.code().ifPresent(text::add);
         if (Story.isAskedFor(question) && !question.isPasted()) {
             text.add("The interviewer wants to hear that the candidate "
-                    + Rubrics.principle(question.theme(), content.questions().theme(question)) + ".");
+                    + Principles.of(question.theme(), content.questions().theme(question)) + ".");
         }
         if (!Story.isAskedFor(question) && Bar.of(question.round(), true) == Bar.BEHAVIORAL) {
             text.add("This question asks what they think or want, not for a story. So ignore what the bar says about"

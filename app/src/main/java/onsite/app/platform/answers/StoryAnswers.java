@@ -12,7 +12,7 @@ import onsite.debrief.Round;
 import onsite.exercise.interview.Level;
 import onsite.exercise.interview.Question;
 import onsite.exercise.interview.RoundType;
-import onsite.rubrics.Rubrics;
+import onsite.rubrics.Principles;
 
 /// Describes, for a reader, one of the candidate's own stories, written or told aloud.
 public final class StoryAnswers {
@@ -69,7 +69,7 @@ public final class StoryAnswers {
         return content.questions().themes().stream()
                 .filter(each ->
                         each.round() == RoundType.BEHAVIORAL && each.id().equals(theme))
-                .map(each -> Rubrics.principle(theme, each.label()))
+                .map(each -> Principles.of(theme, each.label()))
                 .findFirst();
     }
 }

@@ -4,7 +4,5 @@ package onsite.app.platform.modelclient;
 public enum ReplyFormat {
     TEXT,
     /// Any JSON object.
-    JSON,
-    /// The same as [#JSON].
-    TURN
+    JSON
 }
