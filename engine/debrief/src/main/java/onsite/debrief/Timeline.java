@@ -19,14 +19,19 @@ public record Timeline(List<Entry> entries) {
 
     /// @param moment the same for a message and its reply
     /// @param aside whether it's small talk, which a model doesn't get
-    public record Entry(Kind kind, Moment moment, String text, boolean aside) {
+    /// @param plain whether a page must show the text as it is. Otherwise, the interviewer's is Markdown
+    public record Entry(Kind kind, Moment moment, String text, boolean aside, boolean plain) {
 
         public Entry(Kind kind, Moment moment, String text) {
-            this(kind, moment, text, false);
+            this(kind, moment, text, false, false);
         }
 
         public Entry asAside() {
-            return new Entry(kind, moment, text, true);
+            return new Entry(kind, moment, text, true, plain);
+        }
+
+        public Entry asPlain() {
+            return new Entry(kind, moment, text, aside, true);
         }
 
         /// Whether the candidate said or made it.

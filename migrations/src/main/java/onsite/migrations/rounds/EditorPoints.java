@@ -40,10 +40,12 @@ final class EditorPoints {
 
     /// From any page, while the round ran; oldest first.
     static List<Journal.Submitted> submissions(Journal journal, OldRound round, OldItem item) {
+        return submissions(journal, round, item, round.endedAt().orElseThrow());
+    }
+
+    static List<Journal.Submitted> submissions(Journal journal, OldRound round, OldItem item, Instant end) {
         return ids(item).stream()
-                .flatMap(id -> journal
-                        .submissions(id, round.startedAt(), round.endedAt().orElseThrow())
-                        .stream())
+                .flatMap(id -> journal.submissions(id, round.startedAt(), end).stream())
                 .filter(each -> !round.skips(each.at()))
                 .sorted(Comparator.comparing(Journal.Submitted::at))
                 .toList();

@@ -54,7 +54,7 @@ record OldConversation(Journal journal, Exercises exercises, OldRound round, Old
         return lines;
     }
 
-    private Optional<SaidLine> announcement(Optional<Problem> problem) {
+    Optional<SaidLine> announcement(Optional<Problem> problem) {
         int all = round.items().size();
         if (all == 1) {
             return Optional.empty();
@@ -79,6 +79,13 @@ record OldConversation(Journal journal, Exercises exercises, OldRound round, Old
 
     /// A coding problem's opening, its hints, and the comments on the candidate's tests.
     private List<SaidLine> script(Problem problem, Brief brief) {
+        List<SaidLine> lines = new ArrayList<>(openingAndHints(brief));
+        var tests = new OwnTests(problem, item, journal);
+        item.tests.forEach(test -> comment(tests, test).map(SaidLine::asAside).ifPresent(lines::add));
+        return lines;
+    }
+
+    List<SaidLine> openingAndHints(Brief brief) {
         List<SaidLine> lines = new ArrayList<>();
         lines.add(
                 SaidLine.scripted(0, OPENING, Reply.of(Move.OPEN, brief.agenda().opening()))
@@ -95,8 +102,6 @@ record OldConversation(Journal journal, Exercises exercises, OldRound round, Old
                         .asAside());
             }
         }
-        var tests = new OwnTests(problem, item, journal);
-        item.tests.forEach(test -> comment(tests, test).map(SaidLine::asAside).ifPresent(lines::add));
         return lines;
     }
 

@@ -235,6 +235,11 @@ final class OldItem {
                         .withHelp(spoken.path("help").asInt()));
     }
 
+    /// Whether the interviewer took an approach for a plan.
+    boolean isPlan(int seq) {
+        return reply(seq).at("/spoken/plan").asBoolean(true);
+    }
+
     /// The numbers of the prepared questions that a reply answers.
     List<Integer> facts(int seq) {
         return integers(reply(seq).path("facts"));

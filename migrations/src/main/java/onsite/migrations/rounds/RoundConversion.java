@@ -1,5 +1,7 @@
 package onsite.migrations.rounds;
 
+import java.util.stream.Stream;
+import onsite.interviewer.SaidLine;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
@@ -56,6 +58,10 @@ public record RoundConversion(Journal journal, Exercises exercises) {
                 storeOutcome(new FinishedRound(journal, exercises, round));
                 new RatedPractice(journal, round).store(round.endedAt().orElseThrow());
             }
+            if (round.beganWithConversations()) {
+                Stream.concat(round.items().stream(), round.extras().stream())
+                        .forEach(item -> Database.attempt(() -> storeNarration(round, item)));
+            }
             events = events.stream()
                     .map(event -> withoutNotes(withoutSteps(round, event)))
                     .toList();
@@ -96,8 +102,14 @@ public record RoundConversion(Journal journal, Exercises exercises) {
     /// Guesses and grades are in the debrief now, and a complexity is among the lines. An end that was undone was a
     /// pause.
     private static OldRound.Event withoutSteps(OldRound round, OldRound.Event event) {
-        if (Set.of("predicted", "graded", "confirmed", "dismissed", "complexity")
-                .contains(event.kind())) {
+        if (Set.of("confirmed", "dismissed", "complexity").contains(event.kind())) {
+            // A run of nothing has no effect, but gives the lines that follow it their time on the exercise's clock.
+            ObjectNode run = Json.object()
+                    .put("item", event.body().path("item").asInt(-1))
+                    .putNull("submission");
+            return new OldRound.Event("run", run, event.old(), event.at());
+        }
+        if (Set.of("predicted", "graded").contains(event.kind())) {
             return new OldRound.Event("item", Json.object().put("item", -1), event.old(), event.at());
         }
         boolean wasUndone = event.kind().equals("ended")
@@ -148,6 +160,18 @@ public record RoundConversion(Journal journal, Exercises exercises) {
             journal.rewrite(stored.get(), lines -> lines.put("events", covered));
         }
         return true;
+    }
+
+    /// @return whether there was anything to store. Formats after 227 stored it themselves
+    private boolean storeNarration(OldRound round, OldItem item) {
+        String id = round.conversation(item);
+        boolean isStored = journal.entries("lines", id).stream()
+                .anyMatch(entry -> entry.body().path("events").asInt() == 0);
+        List<SaidLine> lines = isStored ? List.of() : new OldNarration(journal, exercises, round, item).lines();
+        if (!lines.isEmpty()) {
+            journal.append("lines", id, Json.write(new SavedLines(0, lines)), round.startedAt());
+        }
+        return !lines.isEmpty();
     }
 
     private void storeOutcome(FinishedRound finished) {

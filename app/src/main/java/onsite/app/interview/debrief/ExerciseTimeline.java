@@ -262,10 +262,12 @@ public final class ExerciseTimeline {
                 .map(this::moment)
                 .or(() -> stageChange(line))
                 .orElseGet(() -> moment(line.seq()));
-        return new Entry(
+        var entry = new Entry(
                 line.mine() ? Kind.CANDIDATE : Kind.INTERVIEWER,
                 moment,
                 line.line().words());
+        // Prepared facts are Markdown.
+        return line.byModel() && item.reply(line.seq()).facts().isEmpty() ? entry.asPlain() : entry;
     }
 
     /// When the stage began that a line opens; empty for any other line.

@@ -18,6 +18,8 @@
         <pre class="value" tabindex="0" role="group" aria-label="Line ${number}">${entry.text()}</pre>
       @elseif(entry.kind() == Timeline.Kind.CANDIDATE)
         <p class="asks">${entry.text()}</p>
+      @elseif(entry.plain())
+        <div class="prose"><p>${entry.text()}</p></div>
       @else
         <div class="prose">${onsite.app.interview.feedback.FeedbackView.render(entry.text())}</div>
       @endif

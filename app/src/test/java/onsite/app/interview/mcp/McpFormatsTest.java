@@ -267,7 +267,7 @@ class McpFormatsTest {
                 secrets.addAll(next.hints().values());
             });
             // The candidate's changes also list the lines that they removed from the given code.
-            String shown = results.toString().replaceAll("(?m)^> -.*", "");
+            String shown = results.toString().replaceAll("(?m)^(> | {4})-.*", "");
             assertThat(secrets).noneMatch(shown::contains);
         }
 
