@@ -1,15 +1,10 @@
 package onsite.app;
 
-import java.time.Instant;
-import onsite.coach.session.TimedEvent;
-import onsite.exercise.interview.Level;
-import onsite.systemdesign.DesignInterview;
-import onsite.systemdesign.session.DesignEvent;
-import onsite.systemdesign.session.DesignSession;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -20,13 +15,18 @@ import java.util.stream.Stream;
 import onsite.app.platform.roundformats.ClarifyingQuestions;
 import onsite.catalog.ProblemCatalog;
 import onsite.catalog.snapshot.LoadedContent;
+import onsite.coach.session.TimedEvent;
 import onsite.exercise.InterviewerNotes.Question;
 import onsite.exercise.Slug;
+import onsite.exercise.interview.Level;
 import onsite.localmodels.questions.KeywordMatcher;
 import onsite.localmodels.questions.StatementSentenceAnswers;
+import onsite.systemdesign.DesignInterview;
 import onsite.systemdesign.DesignInterviewCatalog;
 import onsite.systemdesign.HiddenRequirement;
 import onsite.systemdesign.conversation.DesignMessageMatcher;
+import onsite.systemdesign.session.DesignEvent;
+import onsite.systemdesign.session.DesignSession;
 
 /// A question in somebody's own words, and what answers it.
 ///

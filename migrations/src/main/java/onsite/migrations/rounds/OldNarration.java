@@ -6,20 +6,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import onsite.coach.mock.TargetComplexity;
+import onsite.exercise.ComplexityClass;
 import onsite.exercise.InterviewerNotes.Question;
-import onsite.migrations.Exercises;
-import onsite.migrations.json.Journal;
+import onsite.exercise.Problem;
+import onsite.exercise.interview.RoundType;
+import onsite.exercise.text.HumanFormat;
 import onsite.interviewer.Brief;
 import onsite.interviewer.Line;
 import onsite.interviewer.Move;
 import onsite.interviewer.Reply;
 import onsite.interviewer.SaidLine;
 import onsite.interviewer.Topic;
-import onsite.exercise.Problem;
-import onsite.exercise.interview.RoundType;
-import onsite.exercise.ComplexityClass;
-import onsite.coach.mock.TargetComplexity;
-import onsite.exercise.text.HumanFormat;
+import onsite.migrations.Exercises;
+import onsite.migrations.json.Journal;
 
 /// The interviewer's introduction and its reactions to verdicts, which format 227 worded anew for every page.
 final class OldNarration {

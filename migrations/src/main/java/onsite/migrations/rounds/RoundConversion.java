@@ -1,13 +1,13 @@
 package onsite.migrations.rounds;
 
-import java.util.stream.Stream;
-import onsite.interviewer.SaidLine;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import onsite.interviewer.Costs;
+import onsite.interviewer.SaidLine;
 import onsite.interviewer.SavedLines;
 import onsite.migrations.Exercises;
 import onsite.migrations.json.Database;
