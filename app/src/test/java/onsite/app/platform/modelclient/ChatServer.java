@@ -173,7 +173,7 @@ public final class ChatServer implements AutoCloseable {
         return shown.select("#check-result, #model-check .notice").text();
     }
 
-    /// Stops streamed replies halfway from now on.
+    /// Stops streamed replies halfway from now on, except those to the check.
     public MockStream.Hold holdStreams() {
         hold = new MockStream.Hold();
         return hold;
@@ -238,7 +238,8 @@ public final class ChatServer implements AutoCloseable {
                     && response.status() == 200
                     && json(response) instanceof ObjectNode completion
                     && MockStream.applies(request.body(), completion)) {
-                MockStream.send(exchange, request.body(), completion, hold);
+                boolean isCheck = CheckAnswers.isCheck(request.text());
+                MockStream.send(exchange, request.body(), completion, isCheck ? MockStream.Hold.released() : hold);
                 return;
             }
             byte[] body = response.body().getBytes(StandardCharsets.UTF_8);
