@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class RecordedPracticeTest {
     private static final int POINT_TABLE_LINES = 11;
+    private static final int APPROACH_LINES = 3;
     private static final TimeZone ZONE = TimeZone.getDefault();
 
     @TempDir
@@ -125,10 +126,21 @@ class RecordedPracticeTest {
                 checkDebrief(softly, lines, shown);
             } else if (address.matches("/(progress|mocks.*|interviewer/.*|interview/two-sum|submissions)")) {
                 softly.assertThat(shown).as(address).containsSubsequence(kept(lines));
+                checkApproach(softly, lines, shown);
             } else {
                 softly.assertThat(shown).as(address).containsExactlyElementsOf(lines);
             }
         });
+    }
+
+    /// An interviewer's page had a section for the approach, which is now a message in the conversation.
+    private static void checkApproach(SoftAssertions softly, List<String> lines, List<String> shown) {
+        int approach = lines.indexOf("Approach");
+        if (approach >= 0 && lines.getFirst().startsWith("/interviewer/")) {
+            String time = lines.get(approach + 2).replace("Time ", "");
+            softly.assertThat(String.join(" ", shown))
+                    .containsSubsequence("The conversation", lines.get(approach + 1), time);
+        }
     }
 
     /// Without the rubric, the table of points, the friend's note, and the state of a round that waited for a guess. A
@@ -139,6 +151,10 @@ class RecordedPracticeTest {
         int table = kept.indexOf("What earns points");
         if (table >= 0) {
             kept.subList(table, table + POINT_TABLE_LINES).clear();
+        }
+        int approach = kept.indexOf("Approach");
+        if (approach >= 0 && kept.getFirst().startsWith("/interviewer/")) {
+            kept.subList(approach, approach + APPROACH_LINES).clear();
         }
         kept.removeIf(line -> line.matches("Ended|Your interviewer: .*|Onsite can't grade your words by itself.*"));
         kept.replaceAll(line -> line.replace("18 of 20: Yes", "Yes").replace("9 of 20: No", "No, for the code alone"));

@@ -60,8 +60,8 @@ record RoundBriefer(MockContext mocks, DesignRooms designs, UserContext user, Ro
         Optional<DesignRooms.Snapshot> design = designs.snapshot(user, item.room());
         if (design.isPresent()) {
             DesignRooms.Snapshot it = design.get();
-            return briefing(
-                    Kind.DESIGN, item.room(), it.request().statement() + "\n\n" + DESIGN, it.lines(), it.screen());
+            String setup = head() + "\n\n" + it.request().statement() + "\n\n" + DESIGN;
+            return briefing(Kind.DESIGN, item.room(), setup, it.lines(), it.screen());
         }
         InterviewSnapshot talk = InterviewSnapshot.of(mocks, user, round).orElseThrow();
         if (talk.interviewer().isEmpty()) {
@@ -127,18 +127,21 @@ record RoundBriefer(MockContext mocks, DesignRooms designs, UserContext user, Ro
                 .orElse("");
     }
 
-    private String setup(Interviewer interviewer, String actions) {
-        String head = "%s, question %d of %d, about %d minutes. The candidate can follow along at %s."
+    private String head() {
+        return "%s, question %d of %d, about %d minutes. The candidate can follow along at %s."
                 .formatted(
                         round.plan().title(),
                         round.item() + 1,
                         round.items().size(),
                         round.items().get(round.item()).plan().minutes(),
                         site + round.address());
+    }
+
+    private String setup(Interviewer interviewer, String actions) {
         String tools = interviewer.tools().stream()
                 .map(tool -> "\n- " + tool.name() + ": " + tool.usage())
                 .collect(Collectors.joining("", "Your tools, through use_tool:", ""));
-        return Stream.of(head, interviewer.briefing().text(), tools, actions)
+        return Stream.of(head(), interviewer.briefing().text(), tools, actions)
                 .filter(part -> !part.isEmpty())
                 .collect(Collectors.joining("\n\n"));
     }
