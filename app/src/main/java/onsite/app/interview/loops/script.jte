@@ -87,6 +87,8 @@
     @for(var script : round.scripts())
     @if(script.item().index() == state.item() && script.coding().isPresent())
     <section aria-labelledby="approach-title">
+      <h2>The conversation</h2>
+      @template.interview.conversation.lines(lines = script.lines(), candidate = "Candidate")
       <h2 id="approach-title">Tests and runs</h2>
       @if(script.coding().get().tests().isEmpty() && script.coding().get().runs().isEmpty())<p class="hint-line">Nothing yet.</p>@endif
       @if(!script.coding().get().tests().isEmpty())
