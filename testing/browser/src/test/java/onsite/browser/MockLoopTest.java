@@ -185,7 +185,7 @@ final class MockLoopTest {
         Page beside = interviewer.page();
         page.locator("#own-question").fill("May I write helper classes?");
         page.locator("#own-question").press("Enter");
-        assertThat(beside.locator("#scripts")).containsText("May I write helper classes?");
+        assertThat(beside.locator("#work")).containsText("May I write helper classes?");
         beside.locator("#scripts details[open] input[name=text]").fill("Yes, as many as you like.");
         beside.locator("#scripts details[open] form[action$='/say'] button").click();
         assertThat(page.locator("#talk-log")).containsText("Yes, as many as you like.");
