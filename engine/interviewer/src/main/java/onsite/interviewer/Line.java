@@ -7,7 +7,7 @@ import onsite.exercise.KebabCaseEnum;
 /// @param move [Move#SPEAK] for the candidate
 /// @param words empty if the candidate answered out loud
 /// @param help as in [Reply]
-/// @param model that worded it; empty for the candidate and the built-in interviewer
+/// @param model that worded it; empty for the candidate and for prepared words
 /// @param aside whether it's of no use to a reader, such as a clarifying question or a hint
 public record Line(Speaker speaker, Move move, Topic topic, String words, int help, String model, boolean aside) {
     static final Line SILENCE = of(Reply.SILENCE);

@@ -8,7 +8,7 @@ import java.util.List;
 /// @param answer those facts in words, which come first; may be empty
 /// @param words may be empty
 /// @param help how much the words give away: 0, [#NUDGE] or [#FIX]
-/// @param model that wrote the words, which are then plain text; empty for the built-in interviewer
+/// @param model that wrote the words, which are then plain text; empty for prepared words
 public record Reply(Move move, Topic topic, List<String> facts, String answer, String words, int help, String model) {
     /// An input to try, or a place to look.
     public static final int NUDGE = 1;

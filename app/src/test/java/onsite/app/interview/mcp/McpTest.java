@@ -468,7 +468,7 @@ class McpTest {
               web: {kind: service, machines: 1, calls: [links]}
               links: {kind: database, machines: 2}
             """, "submit", true));
-        round.say("Yes.");
+        round.act("confirm", Map.of());
         round.act("go", Map.of("step", "deep-dive")); // with a high load, the interviewer objects once
         assertThat(round.act("predict", Map.of("errors", "0", "latency", "25"))).contains("The simulation: ");
         for (int dive = 0; dive < 4; dive++) {
