@@ -37,7 +37,9 @@ public record TutorRequest(
             round.set("work", Resources.JSON.valueToTree(work.lines().toList()));
         }
         int size = conversation.size();
-        round.set("conversation", Resources.JSON.valueToTree(conversation.subList(Math.max(0, size - EXCHANGES_MAX), size)));
+        round.set(
+                "conversation",
+                Resources.JSON.valueToTree(conversation.subList(Math.max(0, size - EXCHANGES_MAX), size)));
         return round.toPrettyString();
     }
 }

@@ -3,7 +3,6 @@ package onsite.migrations.rounds;
 import java.util.Optional;
 import java.util.StringJoiner;
 import onsite.coach.mock.StatedCost;
-import onsite.exercise.ComplexityClass;
 import onsite.exercise.text.HumanFormat;
 
 /// Time and space complexity in submission notation, such as `n log n`; empty if not stated.

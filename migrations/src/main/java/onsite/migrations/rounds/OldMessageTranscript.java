@@ -50,7 +50,9 @@ record OldMessageTranscript(Brief brief, OldItem item, OldRound round) {
         String last = decided.hint()
                 ? offer(seq)
                 : decided.unknown()
-                        ? (asked.isEmpty() ? "I haven't specified that. What would you assume?" : "If that leaves anything open, tell me what you'd assume.")
+                        ? (asked.isEmpty()
+                                ? "I haven't specified that. What would you assume?"
+                                : "If that leaves anything open, tell me what you'd assume.")
                         : decided.question().isEmpty() ? reaction : decided.question();
         return Stream.concat(facts.distinct(), Stream.of(last))
                 .collect(Collectors.joining("\n\n"))

@@ -39,7 +39,8 @@ final class RemoteInterview {
                     "/next",
                     "settle",
                     "/settle",
-                    "confirm", "/confirm"));
+                    "confirm",
+                    "/confirm"));
 
     private final LocalServerClient server;
 

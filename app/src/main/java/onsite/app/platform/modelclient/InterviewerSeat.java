@@ -5,7 +5,6 @@ import io.javalin.http.HttpStatus;
 import java.time.Duration;
 import java.util.Optional;
 import onsite.app.platform.modelclient.InterviewerTurns.Conversation;
-import onsite.app.platform.modelclient.InterviewerTurns.Progress;
 import onsite.app.platform.text.RecordJson;
 import onsite.app.platform.web.FormParams;
 

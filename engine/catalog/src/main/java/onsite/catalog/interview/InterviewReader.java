@@ -82,7 +82,8 @@ final class InterviewReader {
             diagnostics.add(shown, e);
         }
         SortedMap<Slug, Company> companies = companies(questions);
-        return new InterviewContent(companies, frames, bars, interviewers, questions, process, day, examples, diagnostics.all());
+        return new InterviewContent(
+                companies, frames, bars, interviewers, questions, process, day, examples, diagnostics.all());
     }
 
     private void reportUnknownFiles(UntrustedFolder folder, Path shown) throws UnreadableFileException {
