@@ -172,6 +172,7 @@ public final class Assets {
             "whiteboard/board-inspector.js",
             "whiteboard/board-keys.js",
             "design/room.js",
+            "design/facts.js",
             "design/walk.js",
             "whiteboard/board-page.js",
             "whiteboard/board-pointer.js",

@@ -115,6 +115,7 @@ final class WrittenInterview {
         RIGHT.forEach(this::write);
         for (Bar bar : Bar.values()) {
             write("interview/bars/" + bar.id() + ".md", "A yes solves it.");
+            write("interview/interviewers/" + bar.id() + ".md", "Ask why.");
         }
     }
 
