@@ -54,7 +54,7 @@ final class OwnModelTest {
             model.connect(visit, "tiny");
             visit.seeNoBarrier("Setup with a language model");
 
-            var reply = model.on("go with Postgres", "What if that table");
+            var reply = model.on("go with Postgres", "What if that table ");
             visit.open("/design/url-shortener");
             page.locator("main form button.primary").first().click();
             assertThat(page.locator("#say")).isVisible();
@@ -63,7 +63,7 @@ final class OwnModelTest {
             page.locator("#say").press("Enter");
             assertThat(page.locator("#arriving")).containsText("What if that table");
             page.locator("#say").fill("And then");
-            reply.finish(" gets too large?");
+            reply.finish("gets too large?");
 
             assertThat(page.locator(".by-model.latest")).containsText("What if that table gets too large?");
             assertThat(page.locator("#say")).isFocused();

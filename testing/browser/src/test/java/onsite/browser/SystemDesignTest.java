@@ -24,6 +24,7 @@ final class SystemDesignTest {
 
             say(page, "How many people use it, and how often do they open the feed?");
             assertThat(page.locator("#talk-log > div").last()).containsText("how often do they open the feed?");
+            assertThat(page.locator("form[data-busy]")).hasCount(0);
             assertThat(page.locator("#guided")).containsText("Nobody replies");
             page.getByText("Look up a requirement").click();
             page.locator("#fact-search").fill("zebra");
