@@ -5,7 +5,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-/// The model's place in one design interview: whether it leads, what it gets, and where its turns go.
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.modelclient.InterviewerSeat;
@@ -22,6 +21,7 @@ import onsite.systemdesign.interviewing.DesignBriefing;
 import onsite.systemdesign.session.DesignEvent;
 import onsite.systemdesign.session.DesignSession;
 
+/// The model's place in one design interview: whether it leads, what it gets, and where its turns go.
 record DesignSeat(AppContext app, UserContext user, Session<DesignEvent, DesignSession> session) {
     private ModelAccess access() {
         return app.model(user);

@@ -16,11 +16,11 @@ import onsite.systemdesign.faults.CandidateDesign;
 import onsite.systemdesign.faults.SimulationOutcome;
 import onsite.systemdesign.interviewing.RelayedNotes;
 import onsite.systemdesign.routes.OpenQuestion;
-/// The tools of a model that holds a design interview. Each reads the interview again, and stores what it shows.
 import onsite.systemdesign.routes.RouteWording;
 import onsite.systemdesign.session.DesignEvent;
 import onsite.systemdesign.session.DesignSession;
 
+/// The tools of a model that holds a design interview. Each reads the interview again, and stores what it shows.
 record InterviewerTools(Session<DesignEvent, DesignSession> session) {
     private static final String PEAK = "peak";
     private static final String OVER = "The interview is over.";

@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.app.platform.drawing.DesignCanvas;
-/// The view model of a run that a model asked for.
 import onsite.app.platform.drawing.ThroughputChart;
 import onsite.systemdesign.DeepDiveQuestion;
 import onsite.systemdesign.MetricFormat;
 import onsite.systemdesign.session.DesignEvent;
 import onsite.systemdesign.session.DesignSession;
 
+/// The view model of a run that a model asked for.
 public record ShownRunView(DesignEvent.Simulate run, DesignSession now) {
     /// @param quotes the candidate's words that the model took it from
     public record Taken(String sentence, List<String> quotes) {}

@@ -156,7 +156,7 @@ public record RoundDebrief(MockUserContext mock, RoundState round, RoundResult r
                 facts.add(new Fact("Extra problem", outcome, mock.name(item) + ". It doesn't change the grade."));
             }
         }
-        return facts;
+        return List.copyOf(facts);
     }
 
     /// Such as `Graded by a friend.`; empty unless a reader's grade counts.

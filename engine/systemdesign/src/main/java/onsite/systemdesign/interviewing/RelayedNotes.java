@@ -28,15 +28,6 @@ public final class RelayedNotes {
     private static final int ITEMS_MAX = 40;
     private static final int VALUE_CHARACTERS_MAX = 100;
 
-    private static final String FORMAT = """
-            "settings":[{"name","from":BOX,"to":BOX,"value","quote"}], where name is machines, headroom (times its \
-            peak) or source (of a replica), without from; on-failure (fail, skip or fallback BOX); timeout (ms); \
-            percent (of requests); period (seconds); or before-reply, retries, key (idempotent) or batched (true or \
-            false). Only if the arrows mislead: "routes":{%s:[{"from":"Clients" or BOX,"to":BOX,"reads":true,\
-            "writes":true,"onMiss":true,"given":true if no request writes it,"quote"}]} with all its calls in order, \
-            and "kinds":{BOX:"client|service|worker|cache|queue|database|replica|other"}. A quote is their exact \
-            words. Never improve their design. Earlier input is kept.""";
-
     private final DesignSession now;
     private final List<String> boxes;
     private final DrawnArrows arrows;
@@ -61,7 +52,14 @@ public final class RelayedNotes {
 
     /// The fields of the input, for the model.
     public static String format(DesignSession now) {
-        return FORMAT.formatted(requests(now).map(id -> '"' + id + '"').collect(Collectors.joining(" or ")));
+        return """
+            "settings":[{"name","from":BOX,"to":BOX,"value","quote"}], where name is machines, headroom (times its \
+            peak) or source (of a replica), without from; on-failure (fail, skip or fallback BOX); timeout (ms); \
+            percent (of requests); period (seconds); or before-reply, retries, key (idempotent) or batched (true or \
+            false). Only if the arrows mislead: "routes":{%s:[{"from":"Clients" or BOX,"to":BOX,"reads":true,\
+            "writes":true,"onMiss":true,"given":true if no request writes it,"quote"}]} with all its calls in order, \
+            and "kinds":{BOX:"client|service|worker|cache|queue|database|replica|other"}. A quote is their exact \
+            words. Never improve their design. Earlier input is kept.""".formatted(requests(now).map(id -> '"' + id + '"').collect(Collectors.joining(" or ")));
     }
 
     private static Stream<String> requests(DesignSession now) {
