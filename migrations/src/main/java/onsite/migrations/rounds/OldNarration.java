@@ -48,11 +48,11 @@ final class OldNarration {
     List<SaidLine> lines() {
         if (item.isQuestion()) {
             introduce();
-        } else if (item.isProblem()) {
+        } else if (!item.isProblem()) {
+            brief().ifPresent(this::followEditor);
+        } else if (round.beganWithConversations()) {
             item.submissions.forEach(sent -> OldVerdict.of(journal, sent.id())
                     .ifPresent(verdict -> react(sent.seq(), "on-" + sent.seq(), verdict)));
-        } else {
-            brief().ifPresent(this::followEditor);
         }
         return List.copyOf(lines);
     }
@@ -76,9 +76,11 @@ final class OldNarration {
         if (submissions.isEmpty()) {
             return;
         }
-        var conversation = new OldConversation(journal, exercises, round, item);
-        conversation.announcement(Optional.empty()).ifPresent(lines::add);
-        lines.addAll(conversation.openingAndHints(first));
+        if (round.beganWithConversations()) {
+            var conversation = new OldConversation(journal, exercises, round, item);
+            conversation.announcement(Optional.empty()).ifPresent(lines::add);
+            lines.addAll(conversation.openingAndHints(first));
+        }
         for (Journal.Submitted each : submissions) {
             OldVerdict.of(journal, each.id()).ifPresent(verdict -> reactInEditor(each, verdict));
         }

@@ -57,7 +57,7 @@ public record RoundConversion(Journal journal, Exercises exercises) {
                 storeOutcome(new FinishedRound(journal, exercises, round));
                 new RatedPractice(journal, round).store(round.endedAt().orElseThrow());
             }
-            if (round.beganWithConversations()) {
+            if (!round.isUnderOldRules()) {
                 Stream.concat(round.items().stream(), round.extras().stream())
                         .forEach(item -> Database.attempt(() -> storeNarration(round, item)));
             }
