@@ -29,7 +29,6 @@ import onsite.app.exercises.incident.CapacityPages;
 import onsite.app.exercises.incident.DrillPages;
 import onsite.app.exercises.incident.RunningShopRegistry;
 import onsite.app.exercises.incident.ShiftSubjects;
-import onsite.app.exercises.systemdesign.DesignRooms;
 import onsite.app.exercises.systems.CachePatternPages;
 import onsite.app.exercises.systems.LiveSystemRegistry;
 import onsite.app.exercises.systems.SystemPages;
@@ -41,16 +40,14 @@ import onsite.app.interview.feedback.FeedbackPages;
 import onsite.app.interview.feedback.FeedbackService;
 import onsite.app.interview.feedback.ModelFeedback;
 import onsite.app.interview.friend.LocalNetworkSharing;
+import onsite.app.interview.friend.RoomPresenceRegistry;
 import onsite.app.interview.friend.SharedRoundPages;
-import onsite.app.interview.loops.InterviewerPages;
-import onsite.app.interview.loops.LiveSocketRoutes;
 import onsite.app.interview.loops.MockPages;
 import onsite.app.interview.loops.RoundKeeper;
 import onsite.app.interview.mcp.BriefingRoutes;
 import onsite.app.interview.mock.DraftJudge;
 import onsite.app.interview.mock.MockContext;
 import onsite.app.interview.mock.MockSessionService;
-import onsite.app.interview.mock.RoomPresenceRegistry;
 import onsite.app.interview.room.InterviewPages;
 import onsite.app.interview.room.RoundActionRoutes;
 import onsite.app.interview.room.RoundCodeRoutes;
@@ -166,15 +163,10 @@ record RouteTableFactory(
                 content,
                 clock));
         var sessions = new PerPersonCache<>(person -> new MockSessionService(
-                store.journal(person),
-                firstSight.of(person),
-                clock,
-                random,
-                readiness.of(person)::foreseen,
-                live::changed));
+                store.journal(person), firstSight.of(person), clock, random, readiness.of(person)::foreseen));
         var drafts = new DraftJudge(submissions);
         Function<AppContext, MockContext> mocksOf =
-                app -> new MockContext(app, context.features(), formats, sessions, live, drafts, shared::canRun);
+                app -> new MockContext(app, context.features(), formats, sessions, drafts, shared::canRun);
         var jobs = new BackgroundRequests();
         var debriefs = new SingleEntryCache<RoundDebriefs>();
         Function<AppContext, RoundDebriefs> debriefsOf =
@@ -213,7 +205,6 @@ record RouteTableFactory(
         AppContext app = mocks.app();
         var rounds = new RoundSubjects(
                 mocks,
-                List.of(new DesignRooms(app)),
                 new RoundSpeech(app, recordings),
                 new JudgeTools(new TutorJudge(submissions, shared, mocks.drafts(), app.sideTasks())));
         List<SubjectSource> sources = List.of(
@@ -268,7 +259,6 @@ record RouteTableFactory(
                 new RoundActionRoutes(mocks),
                 new RoundCodeRoutes(mocks),
                 new MockPages(mocks),
-                new InterviewerPages(mocks),
                 new FeedbackPages(debriefs.model()),
                 new DebriefRoutes(mocks, debriefs.subjects()),
                 new TutorRoutes(
@@ -290,9 +280,8 @@ record RouteTableFactory(
                 new ImportPages(app, shared),
                 new BackupPages(app),
                 new AssetPages(app.templates()::assets),
-                new LiveSocketRoutes(mocks),
                 new RemoteCommandRoutes(app, context, home),
-                new SharedRoundPages(mocks, network),
+                new SharedRoundPages(mocks, live, network),
                 new SpeakingPages(app, recordings),
                 new DrillPages(app, shops),
                 new CapacityPages(app, shops)));

@@ -21,7 +21,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import onsite.app.exercises.systems.LiveSystemRegistry;
 import onsite.app.interview.friend.LocalNetworkSharing;
-import onsite.app.interview.mock.RoomPresenceRegistry;
+import onsite.app.interview.friend.RoomPresenceRegistry;
 import onsite.app.interview.speech.AudioBuffers;
 import onsite.app.platform.command.CommandContext;
 import onsite.app.platform.context.PerPersonCache;

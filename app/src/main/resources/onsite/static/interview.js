@@ -39,12 +39,12 @@ document.addEventListener("submit", (event) => {
 });
 
 showWaiting();
-const staysOnPage = (form) => Boolean(form.dataset.parts || form.dataset.ask || form.method === "dialog" || form.closest("#talk-log, #saying, #whiteboard"));
+const staysOnPage = (form) => Boolean(form.dataset.parts || form.dataset.ask || form.method === "dialog" || form.closest("#talk-log, #message, #whiteboard"));
 // A message belongs to the question that was open, so moving on waits until the interviewer has heard it.
 document.addEventListener(
   "submit",
   (event) => {
-    const saying = byId("saying");
+    const saying = byId("message");
     if (staysOnPage(event.target) || !saying?.dataset.busy) return;
     event.preventDefault();
     event.stopImmediatePropagation();

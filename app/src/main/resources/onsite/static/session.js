@@ -1,28 +1,17 @@
-// A round: clocks, notes that save themselves, the editor once it is open, runs, and the line to
-// the interviewer.
+// A round: clocks, notes that save themselves, the editor once it is open, and runs.
 import { fetchPage, say, tabs, takeParts } from "./page.js";
 import { tickClocks } from "./live.js";
 import { makeOwnTests } from "./room/own-tests.js";
 import { draftField } from "./drafts/page-draft.js";
 import { makeRunQueue, markOutdated } from "./editor/run-queue.js";
-import { followInterviewer, guardEnding, look } from "./room/room.js";
+import { guardEnding, look } from "./room/room.js";
 import { beforeEachMessage, showLatest } from "./room/talk.js";
 
 const byId = (id) => document.getElementById(id);
 const session = byId("session");
 const address = `/interview/session/${session.dataset.id}`;
-const AT_ONCE = 150;
 
 tickClocks();
-
-/** Calls once, some time after the last of many calls. */
-function later(millis, call) {
-  let timer = 0;
-  return () => {
-    clearTimeout(timer);
-    timer = setTimeout(call, millis);
-  };
-}
 
 const texts = [];
 guardEnding(texts);
@@ -60,10 +49,6 @@ if (byId("notes")) {
   session.addEventListener("onsite:sent", () => isGraded() && draft.write(byId("notes").value));
 }
 
-// The line to the interviewer
-let typed = null;
-const tell = followInterviewer(() => typed && tell(typed()));
-
 // The editor
 if (byId("code")) await startEditor(JSON.parse(byId("code").textContent));
 
@@ -99,9 +84,6 @@ async function startEditor(problem) {
   drafts.show(language);
   for (const radio of document.getElementsByName("language")) radio.checked = radio.value === language;
 
-  typed = () => ({ type: "code", item: problem.item, language, text: drafts.of(language) });
-  const tellSoon = later(AT_ONCE, () => problem.live && tell(typed()));
-
   const editor = makeEditor({
     host: byId("editor"),
     nonce,
@@ -114,10 +96,8 @@ async function startEditor(problem) {
       document.dispatchEvent(new CustomEvent("onsite:code", { detail })); // for a recording
       drafts.save(language, text);
       showOutdated();
-      tellSoon();
     },
   });
-  if (problem.live) tell(typed());
   makeVersions({
     drafts,
     editor,
@@ -135,7 +115,6 @@ async function startEditor(problem) {
     editor.speak(language, drafts.of(language));
     showOutdated();
     drafts.show(language);
-    tellSoon();
   });
 
   texts.push({ isSaved: drafts.isSaved, save: drafts.flush }, { isSaved: runs.isSent, save: runs.whenSent }, ownTests);

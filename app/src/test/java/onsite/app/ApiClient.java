@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jsoup.Jsoup;
+import org.jsoup.nodes.Element;
 
 /// Speaks to the API of a running server, and reads what it answers.
 ///
@@ -87,6 +88,14 @@ public record ApiClient(String address, Map<String, String> headers) {
                 .collect(Collectors.joining("&"));
         return send(to(path).POST(BodyPublishers.ofString(body))
                 .header("Content-Type", "application/x-www-form-urlencoded"));
+    }
+
+    /// Posts a form of the conversation, such as `/ask`, from the room of an exercise with a page of its own.
+    public HttpResponse<String> talk(String room, String action, Map<String, String> fields) throws Exception {
+        Element talk = Jsoup.parse(get(room).body()).expectFirst("#talk[data-round]");
+        Map<String, String> all = new HashMap<>(fields);
+        all.put("item", talk.attr("data-item"));
+        return form(talk.attr("data-round") + action, all);
     }
 
     /// The answer as its lines arrive.

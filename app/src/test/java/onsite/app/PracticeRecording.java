@@ -138,15 +138,13 @@ final class PracticeRecording {
         return round;
     }
 
-    /// Friday and Saturday: a round that two people grade, one that only the candidate grades, and
-    /// one that isn't over.
+    /// Friday and Saturday: two finished rounds, and one that isn't over.
     private void mockInterview() throws Exception {
         clock.set("2026-11-06T17:00:00Z");
         String loop = candidate.send("/mocks", Map.of("company", "meta", "level", "senior", "seed", "7"));
-        String interviewer = found("(/interviewer/[0-9a-z]{26})", loop).getFirst();
+
         String first = begin(loop + "/rounds/1");
-        candidate.send(interviewer + "/hint", Map.of("round", "1", "item", "0", "hint", "0"));
-        candidate.send(interviewer + "/say", Map.of("round", "1", "item", "0", "text", "Yes, you may."));
+        candidate.send(first + "/hint", Map.of("item", "0"));
         candidate.solve(first, 0, "accepted/solution.py");
         candidate.send(first + "/pause", Map.of());
         clock.pass(Duration.ofMinutes(11));
@@ -156,9 +154,6 @@ final class PracticeRecording {
         candidate.send(first + "/notes", Map.of("item", "2", "text", "The outage in May"));
         clock.pass(Duration.ofMinutes(5));
         candidate.send(first + "/end", Map.of());
-
-        candidate.send(
-                interviewer + "/grade", Map.of("round", "1", "grade", "yes", "remark", "Explains well, tests late"));
 
         clock.set("2026-11-07T10:00:00Z");
         String second = begin(loop + "/rounds/2");
@@ -260,13 +255,7 @@ final class PracticeRecording {
                 "/mocks"));
         addresses.addAll(found("\"(/own/[0-9a-z]+)\"", "/plan"));
         addresses.addAll(found("\"(/submissions/[0-9a-z]{26})\"", "/submissions"));
-        for (String loop : found("\"(/mocks/[0-9a-z]{26})\"", "/mocks")) {
-            addresses.add(loop);
-            for (String interviewer : found("(/interviewer/[0-9a-z]{26})", loop)) {
-                addresses.add(interviewer + "?round=1");
-                addresses.add(interviewer + "?round=2");
-            }
-        }
+        addresses.addAll(found("\"(/mocks/[0-9a-z]{26})\"", "/mocks"));
         addresses.addAll(rounds);
         addresses.add("/api/v1/drafts/two-sum/python");
         addresses.add("/api/v1/drafts/two-sum/python/earlier");

@@ -1,6 +1,5 @@
 // A design interview: the whiteboard, and the notes that the candidate can correct.
 import "../whiteboard/board-page.js";
-import "./facts.js";
 import "./walk.js";
 
 // An estimate freezes once a simulation has shown the load.

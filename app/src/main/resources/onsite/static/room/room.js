@@ -1,15 +1,14 @@
-// What every room of a mock round does: it asks before the end, and follows a person who joins as the interviewer.
+// What every room of a mock round does: it saves the work before each message, and asks before the end.
 import { takeParts } from "../page.js";
 import { byId, parsePage } from "../shared/dom.js";
 import { fetchPage } from "../shared/requests.js";
 import { saveBeforeLeaving } from "./leaving.js";
-import { openLine } from "../live.js";
 import { beforeEachMessage } from "./talk.js";
 
 /** @typedef {{isSaved: () => boolean, save: () => Promise<unknown>}} SavedText */
 
-/** @param {SavedText[]} texts saved before any form leaves the page */
-export function guardEnding(texts) {
+/** @param {SavedText[]} texts saved before the question */
+function askBeforeEnding(texts) {
   document.addEventListener("submit", async (event) => {
     const { ask } = /** @type {HTMLElement} */ (event.target).dataset;
     if (!ask) return;
@@ -20,6 +19,11 @@ export function guardEnding(texts) {
     byId("ending-unsaved").hidden = true;
     /** @type {HTMLDialogElement} */ (byId(ask)).showModal();
   });
+}
+
+/** @param {SavedText[]} texts saved before any form leaves the page */
+export function guardEnding(texts) {
+  askBeforeEnding(texts);
   saveBeforeLeaving(texts, byId("ending-unsaved"));
 }
 
@@ -38,47 +42,17 @@ export async function look(parts = ["talk-log"]) {
     if (!there || there.dataset.paused !== byId("session").dataset.paused) location.reload();
     else takeParts(html, parts);
   } catch {
-    // The next word of a change looks again.
-  }
-}
-
-/** @param {boolean} there */
-function showPresence(there) {
-  const line = document.getElementById("presence");
-  if (line) line.hidden = !there;
-  // A friend makes their own introduction, so the round goes straight to its question.
-  if (there && document.querySelector("#notes-help[data-ungraded]")) {
-    look(["talk-log", "notes-help", "notes-actions"]);
+    // The next verdict looks again.
   }
 }
 
 /**
- * @param {() => void} onOpen
- * @returns {(message: object) => boolean} sends a message to the interviewer
+ * Makes an exercise's own page a round's room.
+ * @param {() => Promise<unknown>} save
  */
-export function followInterviewer(onOpen = () => {}) {
-  const { id, live } = byId("session").dataset;
-  if (!live) return () => false;
-  return openLine(`/interview/session/${id}/live`, {
-    onOpen: () => {
-      onOpen();
-      look(); // something may have changed since the page was made
-    },
-    onLost: () => showPresence(false),
-    onMessage: (/** @type {{type: string, there: boolean}} */ message) => {
-      if (message.type === "presence") showPresence(message.there);
-      else if (message.type === "changed") look();
-    },
-  });
-}
-
-/**
- * Lets the interviewer join a page that has its own clock and its own end.
- * @param {() => unknown} save
- */
-export function joinSession(save = () => {}) {
+export function joinSession(save = async () => {}) {
+  askBeforeEnding([{ isSaved: () => false, save }]);
   beforeEachMessage(save);
-  followInterviewer();
 }
 
 /**
@@ -87,7 +61,7 @@ export function joinSession(save = () => {}) {
  */
 export function joinRound(code) {
   guardEnding([code]);
-  joinSession(code.save);
+  beforeEachMessage(code.save);
   // A verdict may open a stage, with new questions and hints.
   document.addEventListener("onsite:parts", (event) => {
     if (/** @type {CustomEvent<string[]>} */ (event).detail.includes("result")) look(["talk-log", "clarify"]);

@@ -235,12 +235,15 @@ document.addEventListener("onsite:parts", (event) => {
   if (/** @type {CustomEvent<string[]>} */ (event).detail.includes("talk-log")) showLatest();
   followReplies();
 });
+// Narrows the prepared questions to those that have the most of the words in the search field.
 document.addEventListener("input", ({ target }) => {
   if (!(target instanceof HTMLInputElement) || !target.dataset.filters) return;
   const words = target.value.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? [];
-  for (const row of /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll(`#${target.dataset.filters} > [data-keywords]`))) {
-    row.hidden = !words.every((word) => row.dataset.keywords?.toLowerCase().includes(word));
-  }
+  const rows = /** @type {HTMLElement[]} */ ([...document.querySelectorAll(`#${target.dataset.filters} > [data-keywords]`)]);
+  const scores = rows.map((row) => words.filter((word) => row.dataset.keywords?.toLowerCase().includes(word)).length);
+  const best = Math.max(words.length ? 1 : 0, ...scores);
+  rows.forEach((row, i) => (row.hidden = scores[i] < best));
+  document.getElementById("no-fact")?.toggleAttribute("hidden", scores.includes(best));
 });
 // The latest words stay in view if a fold opens below them.
 document.getElementById("talk")?.addEventListener("toggle", showLatest, true);

@@ -196,7 +196,7 @@ class SameAnswersTest {
                     .headers()
                     .firstValue("Location")
                     .orElseThrow();
-            server.form(room + "/say", Map.of("text", "Do links expire?"));
+            server.talk(room, "/ask", Map.of("text", "Do links expire?"));
             server.form(room + "/go", Map.of("step", "design"));
             assertThat(server.form(room + "/draw", Map.of("text", design)).statusCode())
                     .isEqualTo(303);

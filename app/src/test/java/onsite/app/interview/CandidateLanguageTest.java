@@ -60,7 +60,7 @@ class CandidateLanguageTest {
         SessionId id = SessionId.next(new SecureRandom());
         ExerciseId design = ExerciseId.of("object:parking-lot");
         RoundFormat format = Feature.formats(FeatureRegistry.ALL).all().stream()
-                .filter(each -> design.is(each.kind()))
+                .filter(each -> design.is(each.exerciseKind()))
                 .findFirst()
                 .orElseThrow();
         RoundPlan plan = RoundPlan.single(format.countsAs(), design, 60);

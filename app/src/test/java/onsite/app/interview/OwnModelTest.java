@@ -282,7 +282,7 @@ class OwnModelTest {
         post(
                 room + "/draw",
                 Map.of("text", "components:\n  web: {kind: service, calls: [db]}\n  db: {kind: database}\n"));
-        say(room, "/say", "The web service writes each link to the db, and reads it from there.");
+        api.talk(room, "/ask", Map.of("text", "The web service writes each link to the db, and reads it from there."));
         post(room + "/go", Map.of("step", "deep-dive", "review", "yes"));
         assertThat(chat.requests()).isEmpty();
     }

@@ -32,7 +32,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class RecordedPracticeTest {
     private static final int POINT_TABLE_LINES = 11;
-    private static final int APPROACH_LINES = 3;
     private static final TimeZone ZONE = TimeZone.getDefault();
 
     @TempDir
@@ -120,42 +119,37 @@ class RecordedPracticeTest {
         softly.assertThat(now.keySet()).isEqualTo(then.keySet());
         then.forEach((address, lines) -> {
             List<String> shown = now.getOrDefault(address, List.of());
-            if (lines.contains("Would they hire you?")) {
+            if (address.startsWith("/interviewer/")) {
+                // A friend's page for a loop is gone. What they said there is in the round's debrief.
+                softly.assertThat(now.values()).anyMatch(page -> page.contains("Yes, you may."));
+            } else if (lines.contains("Would they hire you?")) {
                 softly.assertThat(shown).as(address).contains("What Onsite measured");
             } else if (lines.contains("Look back")) {
                 checkDebrief(softly, lines, shown);
-            } else if (address.matches("/(progress|mocks.*|interviewer/.*|interview/two-sum|submissions)")) {
+            } else if (address.matches("/(progress|mocks.*|interview/two-sum|submissions)")) {
                 softly.assertThat(shown).as(address).containsSubsequence(kept(lines));
-                checkApproach(softly, lines, shown);
+
             } else {
                 softly.assertThat(shown).as(address).containsExactlyElementsOf(lines);
             }
         });
     }
 
-    /// An interviewer's page had a section for the approach, which is now a message in the conversation.
-    private static void checkApproach(SoftAssertions softly, List<String> lines, List<String> shown) {
-        int approach = lines.indexOf("Approach");
-        if (approach >= 0 && lines.getFirst().startsWith("/interviewer/")) {
-            String time = lines.get(approach + 2).replace("Time ", "");
-            softly.assertThat(String.join(" ", shown))
-                    .containsSubsequence("The conversation", lines.get(approach + 1), time);
-        }
-    }
-
-    /// Without the rubric, the table of points, the friend's note, and the state of a round that waited for a guess. A
+    /// Without the rubric, the table of points, the friend's note and link, and the state of a round that waited for a
+    /// guess. A
     /// loop now has each round's vote without its total.
     private static List<String> kept(List<String> lines) {
         List<String> kept = new ArrayList<>(
                 lines.stream().takeWhile(line -> !line.equals("Rubric")).toList());
+        int friend = kept.indexOf("Let a friend interview you");
+        if (friend >= 0) {
+            kept.subList(friend, kept.indexOf("Open") + 1).clear();
+        }
         int table = kept.indexOf("What earns points");
         if (table >= 0) {
             kept.subList(table, table + POINT_TABLE_LINES).clear();
         }
-        int approach = kept.indexOf("Approach");
-        if (approach >= 0 && kept.getFirst().startsWith("/interviewer/")) {
-            kept.subList(approach, approach + APPROACH_LINES).clear();
-        }
+
         kept.removeIf(line -> line.matches("Ended|Your interviewer: .*|Onsite can't grade your words by itself.*"));
         kept.replaceAll(line -> line.replace("18 of 20: Yes", "Yes").replace("9 of 20: No", "No, for the code alone"));
         return kept;

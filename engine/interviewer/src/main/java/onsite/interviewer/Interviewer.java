@@ -57,6 +57,13 @@ public record Interviewer(
         tools = List.copyOf(tools);
     }
 
+    /// @param more sentences that go before its status
+    public Interviewer with(String more, List<Tool> moreTools) {
+        List<Tool> all = new ArrayList<>(tools);
+        all.addAll(moreTools);
+        return new Interviewer(briefing, conversation, left, work, (more + " " + status).strip(), all);
+    }
+
     /// Blocks until the model has finished. The listener hears at least one thing, if only silence.
     public <E extends Exception> void takeTurn(Model<E> model, Listener listener) throws E {
         List<ChatMessage> messages = messages();
@@ -163,7 +170,8 @@ public record Interviewer(
         return text.toString();
     }
 
-    private String timeLeft() {
+    /// As a sentence.
+    public String timeLeft() {
         long minutes = Math.ceilDiv(left.toSeconds(), 60);
         return minutes > 0 ? "The round has " + HumanFormat.count(minutes, "minute") + " left." : "The time is up.";
     }

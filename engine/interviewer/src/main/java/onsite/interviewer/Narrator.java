@@ -55,8 +55,9 @@ public final class Narrator {
     /// What the judge found in a draft, for the candidate. A failing case is help.
     public static Reply check(WorkCheck check, Agenda agenda) {
         return switch (check) {
-            case WorkCheck.Untouched _ -> Reply.of(Move.ANSWER, "There's nothing to check yet.");
-            case WorkCheck.Running _ -> Reply.of(Move.ANSWER, "The judge is still busy. Ask again in a moment.");
+            case WorkCheck.Untouched _ -> Reply.of(Move.ANSWER, "You haven't written anything for this part yet.");
+            case WorkCheck.Running _ ->
+                Reply.of(Move.ANSWER, "I haven't finished checking your latest code. Ask again in a moment.");
             case WorkCheck.Unknown _ -> Reply.of(Move.ANSWER, "The judge couldn't check that.");
             case WorkCheck.Passes _ -> Reply.of(Move.ASK_TO_SUBMIT, "That passes my tests. " + agenda.askToSubmit());
             case WorkCheck.Fails fails ->
@@ -97,9 +98,10 @@ public final class Narrator {
                                 Move.CHALLENGE,
                                 "That solves the problem as stated. Here's a follow-up: " + followUp.question()))
                         .orElse(Reply.of(Move.ACKNOWLEDGE, "That passes all the tests.")));
-            case COMPILE_ERROR -> Optional.of(Reply.of(Move.ACKNOWLEDGE, "That doesn't run yet."));
-            case TIME_LIMIT_EXCEEDED -> Optional.of(Reply.of(Move.CHALLENGE, "That doesn't finish in time."));
-            default -> Optional.of(Reply.of(Move.CHALLENGE, "That's not right yet."));
+            case COMPILE_ERROR -> Optional.of(Reply.of(Move.ACKNOWLEDGE, "Your submission doesn't run yet."));
+            case TIME_LIMIT_EXCEEDED ->
+                Optional.of(Reply.of(Move.CHALLENGE, "Your submission doesn't finish in time."));
+            default -> Optional.of(Reply.of(Move.CHALLENGE, "Your submission isn't right yet."));
         };
     }
 }

@@ -167,13 +167,28 @@ final class OldInterview {
                 .orElse(true);
     }
 
+    private static DeepDiveQuestion withoutCache(DeepDiveQuestion dive, String part) {
+        return new DeepDiveQuestion(
+                dive.id(),
+                dive.levels(),
+                "You have no cache, so %s does that job. It loses a machine. What happens?".formatted(part),
+                Optional.of(part + " lost a machine"),
+                dive.after(),
+                dive.predict(),
+                dive.event(),
+                List.of(),
+                Optional.of("{result} What would you change?"),
+                Optional.empty(),
+                "Without a cache, %s has to handle every request with one fewer machine.".formatted(part));
+    }
+
     /// Rewords a deep dive to match the design.
     DeepDiveQuestion fitted(DeepDiveQuestion dive) {
         return dive.event()
                 .filter(FaultFactory::killsCaches)
                 .flatMap(_ -> drawn((_, _) -> {}))
                 .flatMap(it -> FallbackFaultTarget.forCache(it.architecture()))
-                .map(part -> dive.withoutCache(MetricFormat.label(part.name())))
+                .map(part -> withoutCache(dive, MetricFormat.label(part.name())))
                 .or(() ->
                         interpretsDrawings() ? FaultWording.of(this, dive).map(FaultWording::fitted) : Optional.empty())
                 .orElse(dive);

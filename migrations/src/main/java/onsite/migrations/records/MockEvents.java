@@ -46,7 +46,7 @@ public final class MockEvents {
         return switch (kind) {
             case "round" -> plan(old);
             case "loop" -> loop(old);
-            case "link" -> event.required("loop", SESSION).json();
+
             case "begun" ->
                 event.integers(-1, "number")
                         .required("session", SESSION)
@@ -156,7 +156,6 @@ public final class MockEvents {
                 .texts("company", "name")
                 .required("level", Shape.oneOf(Level.class))
                 .integers(0, "seed")
-                .required("link", SESSION)
                 .list("rounds", MockEvents::loopRound)
                 .json();
     }

@@ -37,6 +37,10 @@ public record RoundConversion(Journal journal, Exercises exercises) {
     }
 
     private void convert(String id, List<Journal.Entry> entries) {
+        if (entries.getFirst().body().path("kind").asText().equals("link")) {
+            entries.forEach(journal::delete); // it only held the address of a loop's page for a friend
+            return;
+        }
         List<OldRound.Event> events = entries.stream()
                 .map(RoundConversion::event)
                 .flatMap(Optional::stream)
@@ -121,7 +125,7 @@ public record RoundConversion(Journal journal, Exercises exercises) {
         String kind = entry.body().path("kind").asText();
         JsonNode old = entry.body().path("body");
         return Database.attempt(() -> new OldRound.Event(kind, MockEvents.body(kind, old), old, entry.at()))
-                .or(() -> Set.of("round", "loop", "link").contains(kind)
+                .or(() -> Set.of("round", "loop").contains(kind)
                         ? Optional.empty()
                         : Optional.of(new OldRound.Event("item", Json.object().put("item", -1), old, entry.at())));
     }

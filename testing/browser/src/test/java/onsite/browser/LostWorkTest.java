@@ -48,15 +48,15 @@ final class LostWorkTest {
             Page page = Whiteboard.inNewInterview(visit).page();
             first.close();
             page.locator("#api").pressSequentially("POST /links");
-            page.locator("#say").fill("That's my API.");
-            page.locator("#say").press("Enter");
+            page.locator("#own-question").fill("That's my API.");
+            page.locator("#own-question").press("Enter");
             assertThat(page.locator("#talk-trouble")).containsText("didn't respond");
             assertThat(page.locator("#api-saved")).hasText("Not saved");
             visit.button("Done designing").click();
             assertThat(page.getByText("Your latest changes aren't saved yet")).isInViewport();
 
             try (var _ = Onsite.start(home, URI.create(first.address()).getPort())) {
-                page.locator("#say").press("Enter");
+                page.locator("#own-question").press("Enter");
                 assertThat(page.locator("#talk-log .me[id]").last()).containsText("That's my API.");
                 assertThat(page.locator("#api-saved")).hasText("Saved");
                 assertThat(page.locator("#talk-trouble, #api-unsaved:visible")).hasCount(0);
@@ -287,18 +287,18 @@ final class LostWorkTest {
         try (Visit visit = stage.visit().expectRefusals()) {
             String room = visit.post("/design/url-shortener", "level=senior");
             Page page = visit.open(room).page();
-            page.locator("#say").fill("Do quokkas click links?");
+            page.locator("#own-question").fill("Do quokkas click links?");
             page.reload();
             page.route(
-                    "**/say",
+                    "**/ask",
                     route -> {
                         route.fetch();
                         route.abort();
                     },
                     new Page.RouteOptions().setTimes(1));
-            page.locator("#say").press("Enter");
+            page.locator("#own-question").press("Enter");
             assertThat(page.locator("#talk-trouble")).isVisible();
-            page.locator("#say").press("Enter");
+            page.locator("#own-question").press("Enter");
 
             assertThat(page.locator("#talk-log .me[id]")).hasCount(1);
             Assertions.assertThat(visit.get(room)).containsOnlyOnce("Do quokkas click links?");
@@ -342,7 +342,7 @@ final class LostWorkTest {
         try (Visit visit = stage.visit()) {
             Page page = visit.open(visit.post("/design/url-shortener", "level=senior"))
                     .page();
-            Locator box = page.locator("#say");
+            Locator box = page.locator("#own-question");
             String text = "word ".repeat(1200);
             page.evaluate("text => navigator.clipboard.writeText(text)", text);
             box.press("Control+v");

@@ -96,26 +96,20 @@ final class MockLoopTest {
 
     @Test
     @Tag("long")
-    void aWholeLoopWithAnInterviewerBesideTheCandidate(Stage stage) {
-        try (Visit candidate = stage.visit().expectRefusals();
-                Visit interviewer = stage.visit().expectRefusals()) {
+    void aWholeLoopThatAFriendGrades(Stage stage) {
+        try (Visit candidate = stage.visit().expectRefusals()) {
             Page page = candidate.page();
-            Page beside = interviewer.page();
+
             draw(candidate, "linkedin");
             String loop = page.url();
-            beside.navigate(requireNonNull(page.locator("#link").textContent()));
-            assertThat(beside.locator(".empty")).containsText("No round yet");
 
             begin(page, 1);
-            assertThat(page.locator("#presence")).hasText("Your interviewer is here");
-            assertThat(beside.locator("#presence")).hasText("The candidate is here");
-            assertThat(beside.locator("#round-head")).containsText("Round 1");
-            codingRound(candidate, interviewer);
-            over(candidate, interviewer, 1);
+
+            codingRound(candidate);
+            over(candidate, 1);
 
             for (int round = 2; round <= LOOPS_ROUNDS; round++) {
                 begin(page, round);
-                assertThat(beside.locator("#round-head")).containsText("Round " + round);
                 if (page.url().contains("/design/")) {
                     designRound(candidate, loop, round);
                     continue;
@@ -123,17 +117,15 @@ final class MockLoopTest {
                 if (page.locator("#notes").count() > 0) {
                     page.locator("#notes").fill("What I said in round " + round);
                     assertThat(page.locator("#notes-saved")).hasText("Saved");
-                    assertThat(beside.locator("#work")).containsText("in round " + round);
                     page.reload();
                     assertThat(page.locator("#notes")).hasValue("What I said in round " + round);
                     if (page.locator("#send-answer").count() > 0) {
                         page.locator("#send-answer").click();
                         assertThat(page.locator("#talk-log .me")).containsText("in round " + round);
                         assertThat(page.locator("#notes")).hasValue("");
-                        assertThat(beside.locator("#work .me")).containsText("in round " + round);
                     }
                 }
-                over(candidate, interviewer, round);
+                over(candidate, round);
             }
 
             assertThat(page.locator("h1")).hasText("Not decided yet");
@@ -171,7 +163,7 @@ final class MockLoopTest {
         page.locator("button[aria-label='Continue: round " + round + "']").click();
         assertThat(page).hasURL(room);
         page.locator("header form[action$='/end'] button").click();
-        candidate.button("End the interview").click();
+        page.locator("#ending .primary").click();
         assertThat(page.locator("#outcome")).isVisible();
         page.locator(".next a").click();
         assertThat(page.locator("main")).containsText("Here's my last question.");
@@ -180,48 +172,39 @@ final class MockLoopTest {
         assertThat(page.locator("#rounds > li").nth(round - 1)).containsText("Doesn't count");
     }
 
-    private static void codingRound(Visit candidate, Visit interviewer) {
+    private static void codingRound(Visit candidate) {
         Page page = candidate.page();
-        Page beside = interviewer.page();
+
         page.locator("#own-question").fill("May I write helper classes?");
         page.locator("#own-question").press("Enter");
-        assertThat(beside.locator("#work")).containsText("May I write helper classes?");
-        beside.locator("#scripts details[open] input[name=text]").fill("Yes, as many as you like.");
-        beside.locator("#scripts details[open] form[action$='/say'] button").click();
-        assertThat(page.locator("#talk-log")).containsText("Yes, as many as you like.");
-
+        assertThat(page.locator("#talk-log .me[id]")).containsText("May I write helper classes?");
         prepare(page);
-        assertThat(beside.locator("#work")).containsText("a map of what was seen");
         String slug = requireNonNull(page.locator("#coding").getAttribute("data-slug"));
         candidate.write("Java", Onsite.submission(slug, "accepted", "java"));
         page.keyboard().press("Control+End");
         page.keyboard().type("// thinking aloud");
-        assertThat(beside.locator("#live-code")).containsText("// thinking aloud");
-        assertThat(beside.locator("#live-code")).containsText("class ");
-        beside.reload();
-        assertThat(beside.locator("#live-code")).containsText("// thinking aloud");
 
         assertThat(page.locator("#hint-0")).hasCount(0);
-        beside.locator("#scripts details[open] button[aria-label='Give hint 1']")
-                .click();
+        candidate.button("Get a hint").click();
         assertThat(page.locator("#hint-0")).isVisible();
 
         page.locator("#submit").click();
         seeAccepted(page.locator("#runs"));
-        seeAccepted(beside.locator("#work"));
     }
 
-    /// The round is ended, and graded by the interviewer.
-    private static void over(Visit candidate, Visit interviewer, int round) {
+    /// Ends the round, and has a friend grade it if it has anything to grade.
+    private static void over(Visit candidate, int round) {
         Page page = candidate.page();
-        Locator form = interviewer.page().locator("#rubric-panel form");
         candidate.endRound();
-        form.locator("#remark").fill("Well done in round " + round);
-        form.locator("input[value=yes]").check();
-        form.locator("button").click();
-        assertThat(form.locator("#effect")).isVisible();
-        page.reload();
-        assertThat(page.locator("main")).containsText("Well done in round " + round);
+        assertThat(page.locator("#outcome")).isVisible();
+        if (round == 1 || round == LOOPS_ROUNDS) {
+            page.getByText("Have a friend grade it").click();
+            Locator form = page.locator("form[action$='/friend']");
+            form.locator("#remark").fill("Well done in round " + round);
+            form.locator("input[value=yes]").check();
+            form.locator("button").click();
+            assertThat(page.locator("main")).containsText("Well done in round " + round);
+        }
         page.locator(".next a").click();
         Locator row = page.locator("#rounds > li").nth(round - 1);
         if (round == 1) { // it solved only one of its two problems, which rules out a yes

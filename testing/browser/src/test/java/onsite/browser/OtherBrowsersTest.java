@@ -90,12 +90,12 @@ final class OtherBrowsersTest {
     }
 
     private static void talk(OtherBrowser browser) {
-        WebElement box = browser.find("#say");
+        WebElement box = browser.find("#own-question");
         int emptyHeight = box.getSize().getHeight();
         box.sendKeys("Redis holds the popular links. ".repeat(8));
-        browser.await("document.querySelector('#say').offsetHeight > " + emptyHeight);
+        browser.await("document.querySelector('#own-question').offsetHeight > " + emptyHeight);
         box.sendKeys(Keys.ENTER);
         browser.see("#talk-log .me[id]", "Redis holds the popular links.");
-        browser.await("document.querySelector('#say').offsetHeight === " + emptyHeight);
+        browser.await("document.querySelector('#own-question').offsetHeight === " + emptyHeight);
     }
 }

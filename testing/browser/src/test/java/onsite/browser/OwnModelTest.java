@@ -57,17 +57,17 @@ final class OwnModelTest {
             var reply = model.on("go with Postgres", "What if that table ");
             visit.open("/design/url-shortener");
             page.locator("main form button.primary").first().click();
-            assertThat(page.locator("#say")).isVisible();
+            assertThat(page.locator("#own-question")).isVisible();
             page.waitForLoadState();
-            page.locator("#say").fill("We could go with Postgres.");
-            page.locator("#say").press("Enter");
+            page.locator("#own-question").fill("We could go with Postgres.");
+            page.locator("#own-question").press("Enter");
             assertThat(page.locator("#arriving")).containsText("What if that table");
-            page.locator("#say").fill("And then");
+            page.locator("#own-question").fill("And then");
             reply.finish("gets too large?");
 
             assertThat(page.locator(".by-model.latest")).containsText("What if that table gets too large?");
-            assertThat(page.locator("#say")).isFocused();
-            assertThat(page.locator("#say")).hasValue("And then");
+            assertThat(page.locator("#own-question")).isFocused();
+            assertThat(page.locator("#own-question")).hasValue("And then");
             visit.seeNoBarrier("a question of the language model");
         }
     }

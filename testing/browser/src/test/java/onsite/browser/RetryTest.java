@@ -48,7 +48,7 @@ final class RetryTest {
             Whiteboard board = Whiteboard.inNewInterview(visit);
             Page page = visit.page();
             board.press("n").type("Postgres\n").saved();
-            say(page, "#say", "I start with the storage.");
+            say(page, "#own-question", "I start with the storage.");
             visit.button("Done designing").click();
             assertThat(visit.button("Done designing")).hasCount(0);
             endInterview(visit);
@@ -59,7 +59,7 @@ final class RetryTest {
             retry(page, "I start with the storage.");
 
             assertThat(page.locator("#board")).containsText("Postgres");
-            say(page, "#say", "This time, I add a service.");
+            say(page, "#own-question", "This time, I add a service.");
             endInterview(visit);
             assertThat(page.locator("#result")).containsText("Your first result stays as it was.");
             assertThat(page.locator("#then-and-now > div").last()).containsText("I add a service");
@@ -123,13 +123,11 @@ final class RetryTest {
 
     /// The interviewer says an unconfirmed design back before the interview ends.
     private static void endInterview(Visit visit) {
-        visit.button("End interview").click();
-        visit.button("End the interview").click();
+        visit.endRound();
         assertThat(visit.page().locator("#ending")).isHidden();
         assertThat(visit.page().locator("#review")).isVisible();
         visit.page().waitForLoadState();
-        visit.button("End interview").click();
-        visit.button("End the interview").click();
+        visit.endRound();
     }
 
     private static void say(Page page, String field, String words) {

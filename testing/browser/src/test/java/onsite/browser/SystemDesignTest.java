@@ -25,18 +25,18 @@ final class SystemDesignTest {
             say(page, "How many people use it, and how often do they open the feed?");
             assertThat(page.locator("#talk-log > div").last()).containsText("how often do they open the feed?");
             assertThat(page.locator("form[data-busy]")).hasCount(0);
-            assertThat(page.locator("#guided")).containsText("Nobody replies");
-            page.getByText("Look up a requirement").click();
-            page.locator("#fact-search").fill("zebra");
+            assertThat(page.locator("#guided")).containsText("Nobody answers");
+            page.getByText("Ask about the task").click();
+            page.locator("[data-filters=facts]").fill("zebra");
             assertThat(page.locator("#no-fact")).isVisible();
-            page.locator("#fact-search").fill("daily active users");
-            assertThat(page.locator("#fact-list [value=budget]")).isHidden();
-            page.locator("#fact-list [value=people]").click();
+            page.locator("[data-filters=facts]").fill("daily active users");
+            assertThat(page.locator("#facts li:has([value=budget])")).isHidden();
+            page.locator("#facts li:has([value=people]) button").click();
             assertThat(page.locator("#talk-log .latest")).containsText("illion people use it each day");
             lookUp(page, "feeds");
             assertThat(page.locator("#confirmed"))
                     .containsText(Pattern.compile("Each person opens the feed \\d+ times"));
-            assertThat(page.locator("#say")).hasValue("");
+            assertThat(page.locator("#own-question")).hasValue("");
             visit.seeNoBarrier("questions to the interviewer");
             String people = page.locator("#confirmed li").first().innerText();
             long millions = Math.round(
@@ -73,15 +73,14 @@ final class SystemDesignTest {
             visit.button("That's right, run it").click();
             assertThat(page.locator("#result")).hasText("Objective missed");
             assertThat(page.locator(".diving td.bad").first()).containsText("%");
-            page.locator("#say").fill("Should I add replicas? I think so.");
-            page.locator("#say").press("Enter");
+            page.locator("#own-question").fill("Should I add replicas? I think so.");
+            page.locator("#own-question").press("Enter");
             assertThat(page.locator("#talk-log .me").last()).containsText("I think so.");
             visit.seeNoBarrier("a run");
 
-            visit.button("End interview").click();
+            visit.button("End the round").click();
             visit.button("Keep going").click();
-            visit.button("End interview").click();
-            visit.button("End the interview").click();
+            visit.endRound();
             assertThat(page.locator("#readers")).containsText("Get your debrief");
             assertThat(page.locator("#standing")).hasText("It has no grade until somebody reads it.");
             assertThat(page.locator("#words")).containsText("GET /feed?before=ID");
@@ -128,8 +127,7 @@ final class SystemDesignTest {
             visit.button("Done designing").click();
             assertThat(page.locator(".diving h2")).containsText("A machine that holds your data dies");
 
-            visit.button("End interview").click();
-            visit.button("End the interview").click();
+            visit.endRound();
             assertThat(page.locator("#standing")).hasText("It has no grade until somebody reads it.");
             assertThat(page.locator("#unsimulated")).isVisible();
             visit.seeNoBarrier("the debrief of a pasted design");
@@ -248,20 +246,20 @@ final class SystemDesignTest {
 
     /// Picks a prepared question by the id of its fact.
     static void lookUp(Page page, String fact) {
-        assertThat(page.locator("#say")).isVisible();
+        assertThat(page.locator("#own-question")).isVisible();
         page.waitForLoadState();
-        if (page.locator("#fact-list[open]").count() == 0) {
-            page.getByText("Look up a requirement").click();
+        if (page.locator("#clarify details[open]").count() == 0) {
+            page.getByText("Ask about the task").click();
         }
-        Locator question = page.locator("#fact-list [value=" + fact + "]");
+        Locator question = page.locator("#facts li:has([value=" + fact + "]) button");
         question.click();
         assertThat(question).hasCount(0);
     }
 
     private static void say(Page page, String text) {
-        assertThat(page.locator("#say")).isVisible();
+        assertThat(page.locator("#own-question")).isVisible();
         page.waitForLoadState();
-        page.locator("#say").fill(text);
+        page.locator("#own-question").fill(text);
         page.keyboard().press("Enter");
     }
 

@@ -342,7 +342,7 @@ final class WhiteboardTest {
             Assertions.assertThat(requireNonNull(visit.page().locator("#board").boundingBox()).width)
                     .isGreaterThan(780);
             assertThat(visit.button("Whiteboard shortcuts")).isInViewport();
-            assertThat(visit.page().locator("#say")).isInViewport();
+            assertThat(visit.page().locator("#own-question")).isInViewport();
             visit.seeNoBarrier("a whiteboard on a tablet");
         }
     }

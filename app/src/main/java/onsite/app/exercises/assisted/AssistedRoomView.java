@@ -139,7 +139,7 @@ public record AssistedRoomView(
                         offer.made().number(),
                         speaker(offer.made()),
                         offer.proposal().title(),
-                        Markdown.render(offer.proposal().says()),
+                        Markdown.render(AssistedRoundFormatter.says(offer)),
                         offer.changes(round.files()),
                         offer.fits(round.files()),
                         !offer.isByModel()));

@@ -45,9 +45,15 @@ final class AssistedRoundFormatter {
                 .toList();
     }
 
+    /// Nothing picks a prepared test by what was asked for, so the assistant admits that.
+    static String says(PresentedProposal offer) {
+        boolean isPreparedTest = offer.proposal().isTest() && !offer.isByModel();
+        return offer.proposal().says()
+                + (isPreparedTest ? " I only have prepared tests, so this may not be the one that you meant." : "");
+    }
+
     static List<String> offer(PresentedProposal offer) {
-        var lines = new ArrayList<>(
-                List.of(offer.proposal().title(), "", offer.proposal().says()));
+        var lines = new ArrayList<>(List.of(offer.proposal().title(), "", says(offer)));
         int number = 1;
         for (MultiFileDiff.File file : offer.changes(offer.made().files()).files()) {
             lines.addAll(List.of("", file.name()));

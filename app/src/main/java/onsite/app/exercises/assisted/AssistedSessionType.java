@@ -171,7 +171,15 @@ public final class AssistedSessionType implements SessionType<AssistedEvent, Ass
                 stageChanges,
                 round.exercise().stages(),
                 ChangedLines.between(round.exercise().starter(), round.files()),
-                Optional.of(round.steps().getLast().at())));
+                Optional.of(round.steps().getLast().at()),
+                _ -> stopCoding(session)));
+    }
+
+    /// Its two questions follow.
+    private static void stopCoding(Session<AssistedEvent, AssistedRound> session) {
+        if (session.state().phase() == Phase.CODING) {
+            session.append(new AssistedEvent.Stopped());
+        }
     }
 
     /// Handles an action from the editor. Each one includes the current `code`, which is saved first.

@@ -4,9 +4,7 @@
 @param PageLayout chrome
 @param AssistedRoomView view
 !{var round = view.round(); var exercise = view.exercise(); int stage = round.stage(); boolean asking = !view.isCoding() && !view.isRepair(); boolean last = stage == exercise.stages();}
-@template.platform.web.layout(chrome = chrome, script = "assisted.js", top = @`
-<header class="top">
-  <h1 class="brand">${Icons.of("circle-check")}<span>${exercise.about().name()}</span></h1>
+@template.platform.session.room(chrome = chrome, script = "assisted.js", title = exercise.about().name(), panel = view.panel(), stages = @`
   <ol class="road" aria-label="Stages">
     @if(view.isRepair())
     <li aria-current="step"><span>Repair</span><progress max="1" value="0" aria-label="Repair"></progress></li>
@@ -17,12 +15,13 @@
     @endfor
     @endif
   </ol>
-  <p class="clock left" role="timer" data-seconds="${view.seconds()}" data-most="${view.secondsMost()}" data-ticking="true"><strong class="time"></strong> <span class="unit"></span></p>
   @if(view.isCoding())<button type="button" id="go-on">${last ? "Finish" : "Next stage"}</button>@endif
   @if(view.isRepair())<a class="button" href="${view.address()}">Back to the debrief</a>@endif
-</header>
+`, controlsOutsideRound = @`
+  <p class="clock left" role="timer" data-seconds="${view.seconds()}" data-most="${view.secondsMost()}" data-ticking="true">
+    <strong class="time"></strong> <span class="unit"></span>
+  </p>
 `, content = @`
-@if(view.panel().isPresent())@template.platform.answers.bar(chrome = chrome, round = view.panel().get().round())@endif
 <script type="application/json" id="state">${view.json()}</script>
 <div class="tabs phone-tabs" role="tablist" aria-label="Parts of the page">
   @template.platform.editor.tab(row = "show", id = "task", label = asking ? "Questions" : "Task", controls = "task", first = true)

@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import onsite.app.platform.context.AppContext;
+import onsite.app.platform.context.UserContext;
 import onsite.app.platform.refusal.RefusalException;
 import onsite.app.platform.refusal.RefusalReason;
 import onsite.app.platform.refusal.Refusals;
@@ -54,7 +55,7 @@ record ChangeActions(AppContext app, SessionRunner<ChangeEvent, ChangeRound> run
         add(routes, "/withdraw", this::withdraw);
         add(routes, "/repair", this::fix);
         add(routes, "/submit", this::submit);
-        runner.post(routes, "/end", this::end);
+        runner.post(routes, "/end", (request, session) -> end(app.user(request), session));
     }
 
     /// A stale form for another change, as after a double click, is ignored, unless that would lose a comment.
@@ -276,8 +277,8 @@ record ChangeActions(AppContext app, SessionRunner<ChangeEvent, ChangeRound> run
         turn.request().redirect(turn.session().address(), HttpStatus.SEE_OTHER);
     }
 
-    private void end(Context request, Session<ChangeEvent, ChangeRound> session) {
-        List<ChangeEvent> events = new ArrayList<>(CommentSubjects.confirmed(app.user(request), session));
+    static void end(UserContext user, Session<ChangeEvent, ChangeRound> session) {
+        List<ChangeEvent> events = new ArrayList<>(CommentSubjects.confirmed(user, session));
         events.add(new ChangeEvent.End());
         session.appendAll(events);
     }

@@ -137,7 +137,11 @@ record ChangeSessionType(AppContext app, Supplier<ChangeCatalog> catalog)
                 .map(ChangeSessionType::describe)
                 .collect(Collectors.joining("\n\n"));
         return Optional.of(new Workspace.InSession(
-                List.of(), 1, text, Optional.of(session.events().getLast().at())));
+                List.of(),
+                1,
+                text,
+                Optional.of(session.events().getLast().at()),
+                request -> ChangeActions.end(app.user(request), session)));
     }
 
     private static String describe(ChangeReview review) {

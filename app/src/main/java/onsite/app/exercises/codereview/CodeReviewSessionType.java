@@ -186,7 +186,7 @@ record CodeReviewSessionType(
         Stream<ProgramReview> seen = round.isOver() ? round.answered().stream() : round.current().stream();
         String text = seen.map(review -> describe(review.program())).collect(Collectors.joining("\n\n"));
         return Optional.of(new Workspace.InSession(
-                List.of(), 1, text, Optional.of(session.events().getLast().at())));
+                List.of(), 1, text, Optional.of(session.events().getLast().at()), _ -> {}));
     }
 
     private String describe(ProgramUnderReview program) {

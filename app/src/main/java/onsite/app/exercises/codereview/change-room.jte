@@ -7,9 +7,7 @@
 @param PageLayout chrome
 @param ChangeRoomView view
 !{var round = view.round(); var review = view.review(); var change = review.change();}
-@template.platform.web.layout(chrome = chrome, script = "reviewing.js", top = @`
-<header class="top">
-  <h1 class="brand">${Icons.of("circle-check")}<span>Code review</span></h1>
+@template.platform.session.room(chrome = chrome, script = "reviewing.js", title = "Code review", panel = view.panel(), stages = @`
   <ol class="road" aria-label="Pull requests">
     @for(int i = 0; i < round.reviews().size(); i++)
       !{var each = round.reviews().get(i); String label = !each.isSubmitted() ? (i + 1) + " of " + round.reviews().size() : each.blocking().isEmpty() ? "Approved" : "Sent back";}
@@ -18,11 +16,10 @@
       </li>
     @endfor
   </ol>
+`, controlsOutsideRound = @`
   <p class="clock left" role="timer" data-seconds="${view.seconds()}" data-most="${60 * ChangeRound.MINUTES}" data-ticking="true"><strong class="time"></strong></p>
   <form method="post" action="${view.address()}/end"><button>End</button></form>
-</header>
 `, content = @`
-@if(view.panel().isPresent())@template.platform.answers.bar(chrome = chrome, round = view.panel().get().round())@endif
 <div class="panes reviewing pull-request">
   <section class="sheet" id="problem" aria-label="The pull request" tabindex="0">
     <h2>${change.name()}</h2>

@@ -15,6 +15,7 @@ import onsite.app.platform.roundformats.RoundLength;
 import onsite.app.platform.rounds.RoundRule;
 import onsite.app.platform.session.SessionStore;
 import onsite.app.platform.submissions.SharedProgramRunner;
+import onsite.catalog.interview.Bar;
 import onsite.catalog.snapshot.LoadedContent;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.ExerciseInfo;
@@ -80,6 +81,7 @@ public final class DrillType implements ExerciseType<Drill> {
                 "Incident", "Ask what you'd look at, say what you'd do, and name the cause.", "Take the pager");
         return List.of(RoundFormat.builder("incident", names().kind(), RoundType.DOMAIN, RoundLength.fixed(20))
                 .menu(120, "Incident")
+                .bar(Bar.INCIDENT)
                 .room(room)
                 .rule(RoundRule.REPORTED)
                 .build());

@@ -11,7 +11,7 @@
 !{var story = view.diagram(page.address(), page.request().context().queryParam("unfold")); String id = page.stored().id().text();}
 <section class="tall">
   <h2 class="told">${view.title()}</h2>
-  @if(view.failed())<p class="hint-line">${story.needs()} If you're stuck, the Interview tab has hints.</p>@endif
+  @if(view.failed())<p class="hint-line">${story.needs()} If you're stuck, take a hint.</p>@endif
   @if(!view.caveat().isEmpty())<p class="notice warn">${view.caveat()}</p>@endif
   <div class="row replaying">
     <a class="button small" href="${page.editor(page.request().stage())}&amp;replay=${id}" data-replay="${id}">${view.failed() ? "Try your fix on it" : "Try your code on it"}</a>

@@ -57,10 +57,19 @@ record DesignInterviewActions(AppContext app) {
                         .review()
                         .pending()
                         .ifPresent(trial -> DesignTrials.of(context).start(session, trial)));
+        runner.post(routes, "/hint", DesignInterviewActions::hint);
         runner.post(routes, "/next", (_, session) -> session.append(new DesignEvent.Next()));
         runner.post(
                 routes, "/end", (context, session) -> DesignTrials.of(context).start(session, Trial.FINAL));
         routes.post(runner.path("/fix"), context -> fix(context, runner.load(context)));
+    }
+
+    /// For a repair, which has no round. The field `given` counts the hints that the page showed.
+    private static void hint(Context context, Session<DesignEvent, DesignSession> session) {
+        var conversation = new DesignConversation(session);
+        if (FormParams.field(context, "given").equals(String.valueOf(conversation.hintsGiven()))) {
+            conversation.giveHint();
+        }
     }
 
     /// A field that the form leaves out keeps its text.

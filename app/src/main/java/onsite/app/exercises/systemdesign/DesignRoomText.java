@@ -38,8 +38,7 @@ record DesignRoomText(DesignRoomView room) {
             return "The interview is over.";
         }
         List<String> parts = new ArrayList<>();
-        parts.add("Step: %s. %d of %d minutes used."
-                .formatted(now.step().label(), room.usedSeconds() / 60, room.minutes()));
+        parts.add("Step: " + now.step().label() + ".");
         parts.add("The problem: " + now.interview().problem());
         parts.add(list("Confirmed", room.confirmed().stream()));
         parts.add(heard());

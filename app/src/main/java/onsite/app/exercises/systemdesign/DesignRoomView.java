@@ -7,56 +7,48 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import onsite.app.platform.context.AppContext;
+import onsite.app.platform.context.RoundPanel;
+import onsite.app.platform.rounds.Conversation;
 import onsite.app.platform.session.Session;
 import onsite.app.platform.web.PageDraft;
 import onsite.exercise.interview.RoundOutline;
 import onsite.exercise.interview.RoundType;
-import onsite.interviewer.Line;
 import onsite.systemdesign.DeepDiveQuestion;
 import onsite.systemdesign.estimates.CalculationStep;
 import onsite.systemdesign.estimates.Estimate;
 import onsite.systemdesign.estimates.Quantity;
-import onsite.systemdesign.interviewing.DesignProbes;
 import onsite.systemdesign.session.DesignEvent;
 import onsite.systemdesign.session.DesignPhase;
 import onsite.systemdesign.session.DesignSession;
 
 /// The view model of a design interview in progress.
 ///
-/// @param minutes on the clock
-/// @param more whether the round has another question after this interview
-/// @param seat who holds the interview
+/// @param panel empty for a repair, which has no round
 public record DesignRoomView(
         AppContext app,
         Session<DesignEvent, DesignSession> session,
         DiagramEditorView board,
-        int minutes,
-        boolean more,
-        Seat seat) {
-    /// The ids of the parts of the page that a message or a correction may change.
-    public static final String PARTS = "talk-log stages stage confirmed needs understanding guide";
+        Optional<RoundPanel> panel) {
+    static final String OWN_PARTS = "stages stage confirmed needs understanding";
+
+    /// The ids of the parts of the page that a correction may change.
+    public static final String PARTS = "talk-log clarify " + OWN_PARTS;
 
     private static final int STEP_MINUTES = 5;
 
-    /// @param model the one in Setup, if it may interview
-    /// @param guided whether the candidate moves the interview on with the page's controls
-    /// @param speaking whether the model's turn is running
-    public record Seat(Optional<String> model, boolean heldByApp, boolean guided, boolean speaking) {}
-
-    /// A prepared question.
-    ///
-    /// @param words all its wordings, to search
-    public record Question(String id, String text, String words) {}
-
     /// @param at the name of the selected part or arrow
-    static DesignRoomView of(DesignSeat seat, String at, boolean more, boolean isSpeaking) {
-        return new DesignRoomView(
-                seat.app(),
-                seat.session(),
-                DiagramEditorView.of(seat.session().state(), at),
-                DesignSessionType.minutes(seat.user(), seat.session()),
-                more,
-                new Seat(seat.modelName(), seat.isHeldByApp(), seat.isGuided(), isSpeaking));
+    static DesignRoomView of(
+            AppContext app, Session<DesignEvent, DesignSession> session, String at, Optional<RoundPanel> panel) {
+        return new DesignRoomView(app, session, DiagramEditorView.of(session.state(), at), panel);
+    }
+
+    /// Whether the candidate moves the interview on with the page's controls.
+    public boolean isGuided() {
+        return panel.filter(RoundPanel::isLedByModel).isEmpty();
+    }
+
+    public Conversation conversation() {
+        return new DesignConversation(session);
     }
 
     /// A step of the interview, and how long it should take.
@@ -111,51 +103,9 @@ public record DesignRoomView(
         return draft(DesignDrafts.ESTIMATE + sum.id());
     }
 
-    /// Says once that nobody replies, and why; empty if there's a model, whose failures the log explains.
-    public Optional<String> notice() {
-        if (seat.heldByApp()) {
-            return Optional.of("Your assistant holds this interview, so talk to it there.");
-        }
-        if (seat.model().isPresent()) {
-            return Optional.empty();
-        }
-        if (now().isRepair()) {
-            return Optional.of("This is a repair, so nobody replies. Change your design, and run it again.");
-        }
-        String why = app.languageModels()
-                .of(session.store().journal().person())
-                .server()
-                .map(server -> ", because " + server.model() + " hasn't passed the check")
-                .orElse("");
-        return Optional.of("This is a guided round" + why
-                + ". Nobody replies to what you type or say, but it all goes into the transcript for your debrief.");
-    }
-
-    /// The prepared questions that the candidate hasn't picked yet.
-    public List<Question> questions() {
-        return now().interview().facts(now().level()).stream()
-                .filter(fact -> !now().hasAsked(fact))
-                .map(fact -> new Question(fact.id(), fact.asks().getFirst(), String.join(" ", fact.asks())))
-                .toList();
-    }
-
-    /// Whether the latest event is a picked question, so that the list stays open for the next one.
-    public boolean hasJustPicked() {
-        return session.events().getLast().event() instanceof DesignEvent.Talk talk
-                && !talk.reply().facts().isEmpty();
-    }
-
-    public boolean hasProbe() {
-        return !now().isRepair() && new DesignProbes(now()).next().isPresent();
-    }
-
     /// The latest run that a model asked for.
     public Optional<ShownRunView> shownRun() {
         return now().shownRun().map(run -> new ShownRunView(run, now()));
-    }
-
-    public long usedSeconds() {
-        return now().used(app.now()).toSeconds();
     }
 
     /// The facts that the candidate has discovered.
@@ -222,28 +172,5 @@ public record DesignRoomView(
         return dive().filter(it -> it.dive().event().isPresent()
                         && (now().isRepair() || it.result().isPresent()))
                 .isPresent();
-    }
-
-    /// The CSS classes of the line at this index. The latest one stands out, unless the desk has it as its heading.
-    public String style(int index) {
-        Line line = now().lines().get(index);
-        if (line.byCandidate()) {
-            return "me";
-        }
-        boolean standsOut =
-                index == now().transcript().latest() && !line.words().equals(heading());
-        return ((line.byModel() ? "by-model" : "") + (standsOut ? " latest" : "")).strip();
-    }
-
-    private String heading() {
-        if (!seat.guided()) {
-            return "";
-        }
-        return dive().filter(it -> now().step() == DesignPhase.DEEP_DIVE
-                        && it.dive().event().isPresent()
-                        && it.result().isEmpty())
-                .map(Dive::ask)
-                .or(() -> now().openInvariant().map(it -> it.question(now())))
-                .orElse("");
     }
 }

@@ -9,7 +9,9 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.DebriefParts;
+import onsite.app.platform.context.RoundPanel;
 import onsite.app.platform.context.UserContext;
+import onsite.app.platform.context.Workspace;
 import onsite.app.platform.modelclient.BackgroundRequests;
 import onsite.app.platform.practice.LessonProgress;
 import onsite.app.platform.registry.ExerciseRegistry;
@@ -24,7 +26,6 @@ import onsite.app.platform.session.SessionType.StartPage;
 import onsite.app.platform.store.SessionId;
 import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.PageLayout.Section;
-import onsite.app.platform.web.RequestGuard;
 import onsite.coach.session.Points;
 import onsite.coach.session.TimedEvent;
 import onsite.exercise.ExerciseId;
@@ -82,7 +83,7 @@ record DesignSessionType(AppContext app, Function<Slug, DesignInterview> intervi
     public void addActions(RoutesConfig routes, SessionRunner<DesignEvent, DesignSession> runner) {
         new DesignInterviewActions(app).addTo(routes, runner);
         new DesignDraftRoutes(app, runner).addTo(routes);
-        new DesignMessageRoutes(app).addTo(routes, runner);
+
         new CorrectionRoutes().addTo(routes, runner);
     }
 
@@ -144,18 +145,8 @@ record DesignSessionType(AppContext app, Function<Slug, DesignInterview> intervi
                 .map(id -> PastedDesigns.describe(id, DesignBrief.withoutFacts("A question that you deleted")));
     }
 
-    static Optional<RoundState> round(UserContext user, String id) {
+    private static Optional<RoundState> round(UserContext user, String id) {
         return SessionId.of(id).flatMap(it -> RoundState.of(new MockEventLog(user.journal()).of(it)));
-    }
-
-    /// The time that the interview's mock round allows for it, which in a loop is the company's.
-    static int minutes(UserContext user, Session<DesignEvent, DesignSession> session) {
-        return round(user, session.state().mockRound()).stream()
-                .flatMap(round -> round.items().stream())
-                .filter(item -> item.room().equals(session.address()))
-                .map(item -> item.plan().minutes())
-                .findFirst()
-                .orElse(session.state().interview().minutes());
     }
 
     private static String summary(Session<?, DesignSession> over) {
@@ -185,23 +176,22 @@ record DesignSessionType(AppContext app, Function<Slug, DesignInterview> intervi
     @Override
     public void showRoom(Context request, UserContext user, Session<DesignEvent, DesignSession> session) {
         String at = Objects.requireNonNullElse(request.queryParam("at"), "");
-        boolean more = app.rooms()
-                .apply(user.person())
-                .hasAnotherQuestion(session.state().mockRound());
-        var seat = new DesignSeat(app, user, session);
-        boolean isSpeaking = seat.seat().isSpeaking();
-        // A turn may have ended since the session was loaded, and the page wouldn't ask for its words.
-        if (!isSpeaking && seat.modelName().isPresent()) {
-            seat = new DesignSeat(app, user, session.reloaded());
-        }
-        var room = DesignRoomView.of(seat, at, more, isSpeaking);
-        RequestGuard.allowRecording(request);
+        Optional<RoundPanel> panel = app.roundPanel(
+                request, session.state().mockRound(), session.store().format().exercise());
+        // A model's turn may have ended before the panel was made, and the page wouldn't ask for its simulation.
+        boolean isLed = panel.filter(RoundPanel::isLedByModel).isPresent();
+        var room = DesignRoomView.of(app, isLed ? session.reloaded() : session, at, panel);
         app.show(
                 request,
                 "exercises/systemdesign/room",
                 session.state().interview().title(),
                 Section.PRACTICE,
                 room);
+    }
+
+    @Override
+    public Optional<Workspace> workspace(Session<DesignEvent, DesignSession> session) {
+        return Optional.of(new DesignWorkspace(app, session));
     }
 
     @Override

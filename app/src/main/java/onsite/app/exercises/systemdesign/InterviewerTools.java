@@ -57,7 +57,7 @@ record InterviewerTools(Session<DesignEvent, DesignSession> session) {
         if (hint.isEmpty()) {
             return "There's no other prepared hint for this.";
         }
-        var after = DesignSeat.append(session, _ -> List.of(DesignEvent.Talk.unprompted(hint.get())));
+        var after = DesignConversation.append(session, _ -> List.of(DesignEvent.Talk.unprompted(hint.get())));
         return after.state().isOver()
                 ? OVER
                 : "They now see this hint, so don't repeat it: " + hint.get().words();
@@ -73,7 +73,8 @@ record InterviewerTools(Session<DesignEvent, DesignSession> session) {
             return "Nothing ran. The input must be a JSON object whose \"run\" is " + runs(before) + ".";
         }
         var notes = new RelayedNotes(before, input.orElse(MissingNode.getInstance()));
-        DesignSession now = DesignSeat.append(session, _ -> notes.events()).state();
+        DesignSession now =
+                DesignConversation.append(session, _ -> notes.events()).state();
         if (now.isOver()) {
             return OVER;
         }
@@ -88,7 +89,7 @@ record InterviewerTools(Session<DesignEvent, DesignSession> session) {
     private String run(DesignSession now, CandidateDesign design, Optional<DeepDiveQuestion> fault) {
         SimulationOutcome outcome = DesignTrials.simulate(now, design, fault);
         DesignEvent.Simulate run = now.results().describe(fault, outcome, design.question(fault));
-        DesignSession after = DesignSeat.append(
+        DesignSession after = DesignConversation.append(
                         session, latest -> latest.state().drawing().equals(now.drawing()) ? List.of(run) : List.of())
                 .state();
         if (!after.shownRun().map(DesignEvent.Simulate::words).equals(Optional.of(run.words()))) {

@@ -124,6 +124,7 @@ public final class SystemDesignType implements ExerciseType<DesignInterview> {
                 .menu(70, "System design")
                 .draw(new ExerciseDraw.AsInLoop())
                 .room(room)
+                .tools(DesignWorkspace::tools)
                 .rule(RoundRule.REPORTED)
                 .overMcp()
                 .build());

@@ -9,7 +9,7 @@
   @endif
   @if(now.review().pending().isPresent())
   @template.exercises.systemdesign.review(heard = view.heard(), address = view.address())
-  @elseif(!view.seat().guided())
+  @elseif(!view.isGuided())
   <div class="actions">
     <span class="hint-line">Ask, estimate and draw in any order. When you're both done, end the interview.</span>
   </div>

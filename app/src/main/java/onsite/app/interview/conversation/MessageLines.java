@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
+import onsite.app.platform.rounds.ConversationLine;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.exercise.ExerciseId;
 import onsite.interviewer.Intent;

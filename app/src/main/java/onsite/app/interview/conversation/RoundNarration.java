@@ -9,6 +9,7 @@ import onsite.app.interview.mock.MockUserContext;
 import onsite.app.interview.mock.QuestionView;
 import onsite.app.platform.registry.ExerciseStage;
 import onsite.app.platform.rounds.CandidateTestChecker;
+import onsite.app.platform.rounds.ConversationLine;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundState;
 import onsite.coach.evidence.ExpectedTime;
@@ -150,11 +151,11 @@ final class RoundNarration {
     }
 
     private void verdict(CandidateWork.Judged judged) {
-        String id = ConversationLine.verdictId(judged);
+        String id = judged.lineId();
         Narrator.verdict(judged.judgement()).ifPresent(reply -> say(SaidLine.scripted(judged.seq(), id, reply)));
     }
 
-    /// A behavioral round begins with an introduction, which no reader sees. A friend makes their own.
+    /// A behavioral round begins with an introduction, which no reader sees.
     private void introduce() {
         if (has(OPENING)) {
             return;
@@ -170,7 +171,7 @@ final class RoundNarration {
                 .min(Integer::compare);
         boolean begun =
                 ended.isPresent() || !item.answers().isEmpty() || !item.notes().isBlank();
-        if (isFirst && !begun && !round.ended() && !mock.hasInterviewer(round)) {
+        if (isFirst && !begun && !round.ended()) {
             say(SaidLine.plain(0, INTRODUCTION, Line.of(Narrator.introduction()))
                     .asAside());
         } else {

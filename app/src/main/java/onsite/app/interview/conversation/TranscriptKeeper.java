@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import onsite.app.interview.mock.CandidateWork;
 import onsite.app.interview.mock.MockUserContext;
+import onsite.app.platform.rounds.ConversationLine;
 import onsite.app.platform.rounds.RoundEntries;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundState;

@@ -1,4 +1,4 @@
-@param java.util.List<onsite.app.interview.conversation.ConversationLine> lines
+@param java.util.List<onsite.app.platform.rounds.ConversationLine> lines
 @param String candidate = "You"
 <div class="lines">
   @for(var line : lines)

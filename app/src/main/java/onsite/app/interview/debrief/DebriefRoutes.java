@@ -51,8 +51,7 @@ public record DebriefRoutes(MockContext mocks, RoundSubjects subjects) implement
         mock.user()
                 .journal()
                 .inTransaction(() -> context.redirect(
-                        exercise.room().isEmpty() ? fork.inRound() : fork.onOwnPage(exercise, subjects.rooms()),
-                        HttpStatus.SEE_OTHER));
+                        exercise.room().isEmpty() ? fork.inRound() : fork.onOwnPage(exercise), HttpStatus.SEE_OTHER));
     }
 
     /// Saves it as one text, because only the candidate knows which part is which. A second click opens the same story.

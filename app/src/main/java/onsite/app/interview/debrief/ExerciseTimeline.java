@@ -15,13 +15,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import onsite.app.interview.conversation.ConversationLine;
 import onsite.app.interview.conversation.InterviewConversation;
 import onsite.app.interview.mock.CandidateWork;
 import onsite.app.interview.mock.CandidateWork.Judged;
 import onsite.app.interview.mock.CodeSnapshots;
 import onsite.app.interview.mock.MockUserContext;
 import onsite.app.platform.roundformats.FailingInputQuestion;
+import onsite.app.platform.rounds.ConversationLine;
 import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundState;
@@ -257,7 +257,7 @@ public final class ExerciseTimeline {
 
     Entry entry(ConversationLine line) {
         Moment moment = judged.stream()
-                .filter(each -> ConversationLine.verdictId(each).equals(line.id()))
+                .filter(each -> each.lineId().equals(line.id()))
                 .findFirst()
                 .map(this::moment)
                 .or(() -> stageChange(line))

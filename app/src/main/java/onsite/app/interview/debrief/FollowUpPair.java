@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import onsite.app.interview.conversation.ConversationLine;
+import onsite.app.platform.rounds.ConversationLine;
 import onsite.exercise.InterviewerNotes;
 import onsite.interviewer.Move;
 

@@ -2,8 +2,8 @@ package onsite.app.interview.debrief;
 
 import java.util.List;
 import java.util.TreeMap;
-import onsite.app.interview.conversation.ConversationLine;
 import onsite.app.interview.conversation.InterviewConversation;
+import onsite.app.platform.rounds.ConversationLine;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.web.Html;
 import onsite.exercise.text.HumanFormat;

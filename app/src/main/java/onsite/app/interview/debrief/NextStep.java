@@ -102,7 +102,7 @@ final class NextStep {
                 .toList();
         return formats.stream()
                 .filter(format ->
-                        round.items().stream().anyMatch(item -> item.exercise().is(format.kind())))
+                        round.items().stream().anyMatch(item -> item.exercise().is(format.exerciseKind())))
                 .findFirst()
                 .map(format -> new Recommendation(
                         Optional.empty(),

@@ -23,7 +23,6 @@ import onsite.debrief.Debrief;
 import onsite.debrief.Fact;
 import onsite.debrief.Round;
 import onsite.debrief.Timeline;
-import onsite.exercise.ExerciseId;
 import onsite.exercise.Judgement;
 import onsite.exercise.Verdict;
 import onsite.exercise.text.HumanFormat;
@@ -57,9 +56,7 @@ public record RoundDebrief(MockUserContext mock, RoundState round, RoundResult r
     /// What a yes is, for each kind of question that it has.
     public String bar() {
         List<Bar> bars = round.gradedItems().stream()
-                .map(item -> item.exercise().is(ExerciseRegistry.DRILL)
-                        ? Bar.INCIDENT
-                        : Bar.of(item.plan().type(), item.exercise().is(ExerciseId.QUESTION)))
+                .map(item -> mock.mocks().formats().bar(item.plan()))
                 .distinct()
                 .toList();
         String text = bars.stream().map(mock.app().interview()::bar).collect(Collectors.joining("\n\n"));
@@ -81,7 +78,6 @@ public record RoundDebrief(MockUserContext mock, RoundState round, RoundResult r
         var heard = new Round(mock.level(round), bar(), "", new Timeline(List.of()), result.measured());
         new FriendGrade(mock.app(), mock.user())
                 .take(form, new Subject(round.subject(), subject(), round.address(), heard, false));
-        mock.sessions().changed(round);
     }
 
     /// The page's first line: the reader's grade, or else what was measured.
@@ -129,7 +125,9 @@ public record RoundDebrief(MockUserContext mock, RoundState round, RoundResult r
             return "This round gets no grade.";
         }
         if (result.measured().rulesOutYes()) {
-            return "Even perfect answers couldn't make this a yes.";
+            String reason = result.measured().ceiling().orElseThrow().reason();
+            boolean isInHeadline = String.join(" ", headline()).contains(reason);
+            return "Even perfect answers couldn't make this a yes." + (isInHeadline ? "" : " " + reason);
         }
         return result.measured().headline().isEmpty() ? "" : "It has no grade until somebody reads it.";
     }

@@ -7,7 +7,6 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import onsite.app.interview.conversation.ConversationLine;
 import onsite.app.interview.conversation.InterviewConversation;
 import onsite.app.interview.feedback.FeedbackView;
 import onsite.app.interview.feedback.ModelFeedback;
@@ -15,6 +14,7 @@ import onsite.app.interview.mock.MockUserContext;
 import onsite.app.platform.answers.Subject;
 import onsite.app.platform.context.DebriefParts;
 import onsite.app.platform.modelclient.TokenUsage;
+import onsite.app.platform.rounds.ConversationLine;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.web.Html;
 import onsite.coach.mock.RoundResult;
@@ -84,7 +84,7 @@ public record RoundDebriefs(RoundSubjects subjects, ModelFeedback model) {
         Optional<Subject> subject = RoundSubjects.isReadable(round)
                 ? Optional.of(subjects.of(mock, round)).filter(it -> needsFeedback(mock, round, it))
                 : Optional.empty();
-        if (subject.isPresent() && !mock.isWithFriend(round)) {
+        if (subject.isPresent()) {
             model.startIfDue(mock.user(), subject.get(), round.endedAt().orElseThrow());
         }
         // First, so that a debrief that arrives now isn't missing from the result.

@@ -6,7 +6,6 @@ import java.util.Set;
 import onsite.app.interview.mock.CandidateWork;
 import onsite.app.interview.mock.CodeSnapshots;
 import onsite.app.interview.mock.MockUserContext;
-import onsite.app.platform.answers.RoomAnswerSource;
 import onsite.app.platform.rounds.MockEvent;
 import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.MockEventLog.Event;
@@ -52,15 +51,12 @@ record RoundFork(MockUserContext mock, RoundState round, Instant moment) {
     }
 
     /// For an interview on its own page, which gets a round to itself. Returns the new interview's URL.
-    String onOwnPage(RoundExerciseState item, List<RoomAnswerSource> rooms) {
+    String onOwnPage(RoundExerciseState item) {
         SessionId id = mock.sessions()
                 .begin(RoundPlan.single(
                         item.plan().type(), item.exercise(), item.plan().minutes()));
         markAsRetry(id);
-        String address = rooms.stream()
-                .flatMap(room -> room.retry(mock.user(), item, moment, id.text()).stream())
-                .findFirst()
-                .orElseThrow();
+        String address = mock.ownConversation(round, item).orElseThrow().retry(moment, id.text());
         mock.sessions().ownRooms().enter(id.text(), item.plan(), address);
         return address;
     }

@@ -15,10 +15,10 @@ import onsite.app.interview.mock.MockContext;
 import onsite.app.interview.mock.MockUserContext;
 import onsite.app.interview.speech.RoundSpeech;
 import onsite.app.platform.answers.QuestionAnswers;
-import onsite.app.platform.answers.RoomAnswerSource;
 import onsite.app.platform.answers.Subject;
 import onsite.app.platform.answers.SubjectSource;
 import onsite.app.platform.context.UserContext;
+import onsite.app.platform.context.Workspace.WithConversation.Finished;
 import onsite.app.platform.rounds.DebriefStore;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundState;
@@ -34,10 +34,7 @@ import onsite.debrief.Tool;
 import onsite.exercise.interview.Level;
 
 /// Puts a finished round together for a reader: its bar, its task, its lines and its measurements.
-///
-/// @param rooms for the interviews that run on their own pages
-public record RoundSubjects(MockContext mocks, List<RoomAnswerSource> rooms, RoundSpeech speech, JudgeTools judge)
-        implements SubjectSource {
+public record RoundSubjects(MockContext mocks, RoundSpeech speech, JudgeTools judge) implements SubjectSource {
 
     private static final int EARLIER_MAX = 2;
 
@@ -65,11 +62,8 @@ public record RoundSubjects(MockContext mocks, List<RoomAnswerSource> rooms, Rou
         // Check this first, so that a transcript that is stored meanwhile isn't missed.
         boolean transcribing = speech.isTranscribing(mock.user(), round);
         var debrief = RoundDebrief.of(mock, round);
-        Map<Integer, RoomAnswerSource.Interview> held = held(mock, round);
-        Level level = held.values().stream()
-                .map(RoomAnswerSource.Interview::level)
-                .findFirst()
-                .orElseGet(() -> mock.level(round));
+        Map<Integer, Finished> held = held(mock, round);
+        Level level = held.values().stream().map(Finished::level).findFirst().orElseGet(() -> mock.level(round));
         var material = new Round(
                 level,
                 debrief.bar(),
@@ -88,24 +82,25 @@ public record RoundSubjects(MockContext mocks, List<RoomAnswerSource> rooms, Rou
                 : subject.waitingFor("The judge is still working on your code, so this result may change.");
     }
 
-    /// By the index of their exercise.
-    private Map<Integer, RoomAnswerSource.Interview> held(MockUserContext mock, RoundState round) {
-        var held = new TreeMap<Integer, RoomAnswerSource.Interview>();
+    /// The interviews that kept their conversation with their work, by the index of their exercise.
+    private static Map<Integer, Finished> held(MockUserContext mock, RoundState round) {
+        var held = new TreeMap<Integer, Finished>();
         for (RoundExerciseState item : round.gradedItems()) {
-            rooms.forEach(
-                    room -> room.record(mock.user(), item).ifPresent(interview -> held.put(item.index(), interview)));
+            mock.ownConversation(round, item)
+                    .flatMap(workspace -> workspace.finished(item.index()))
+                    .ifPresent(it -> held.put(item.index(), it));
         }
         return held;
     }
 
-    private static String task(MockUserContext mock, RoundState round, Map<Integer, RoomAnswerSource.Interview> held) {
+    private static String task(MockUserContext mock, RoundState round, Map<Integer, Finished> held) {
         var text = new StringJoiner("\n\n");
         text.add("The round: %s, in %d minutes."
                 .formatted(round.plan().name(), round.plan().minutes()));
         for (RoundExerciseState item : round.gradedItems()) {
             text.add("Question " + (item.index() + 1) + ": " + mock.name(item));
             text.add(Optional.ofNullable(held.get(item.index()))
-                    .map(RoomAnswerSource.Interview::task)
+                    .map(Finished::task)
                     .orElseGet(() -> task(mock, round, item)));
             if (item.plan().traced()) {
                 text.add("They couldn't run their code in this round.");
@@ -135,7 +130,7 @@ public record RoundSubjects(MockContext mocks, List<RoomAnswerSource> rooms, Rou
     }
 
     /// What was only said aloud comes last, so that deleting it leaves the other lines their numbers.
-    private Timeline timeline(MockUserContext mock, RoundState round, Map<Integer, RoomAnswerSource.Interview> held) {
+    private Timeline timeline(MockUserContext mock, RoundState round, Map<Integer, Finished> held) {
         List<Timeline.Entry> entries =
                 new ArrayList<>(withoutSpeech(mock, round, held).entries());
         for (RoundExerciseState item : round.gradedItems()) {
@@ -152,12 +147,11 @@ public record RoundSubjects(MockContext mocks, List<RoomAnswerSource> rooms, Rou
         return new Timeline(entries);
     }
 
-    private static Timeline withoutSpeech(
-            MockUserContext mock, RoundState round, Map<Integer, RoomAnswerSource.Interview> held) {
+    private static Timeline withoutSpeech(MockUserContext mock, RoundState round, Map<Integer, Finished> held) {
         return new Timeline(round.gradedItems().stream()
                 .filter(item -> isReached(round, item))
                 .map(item -> Optional.ofNullable(held.get(item.index()))
-                        .map(RoomAnswerSource.Interview::timeline)
+                        .map(Finished::timeline)
                         .orElseGet(() -> new ExerciseTimeline(mock, round, item).all()))
                 .flatMap(timeline -> timeline.entries().stream())
                 .toList());
@@ -177,7 +171,7 @@ public record RoundSubjects(MockContext mocks, List<RoomAnswerSource> rooms, Rou
 
     /// Whether the round can be reopened just before a moment.
     Predicate<Moment> retries(MockUserContext mock, RoundState round) {
-        Map<Integer, RoomAnswerSource.Interview> held = held(mock, round);
+        Map<Integer, Finished> held = held(mock, round);
         Set<Integer> items = round.gradedItems().stream()
                 .filter(item -> held.containsKey(item.index())
                         ? round.retraceable()
@@ -226,8 +220,10 @@ public record RoundSubjects(MockContext mocks, List<RoomAnswerSource> rooms, Rou
         MockUserContext mock = mocks.user(user);
         List<Tool> tools = new ArrayList<>();
         round(mock, id).ifPresent(round -> {
-            round.gradedItems().forEach(item -> tools.addAll(judge.of(mock, round, item)));
-            held(mock, round).values().forEach(interview -> tools.addAll(interview.tools()));
+            for (RoundExerciseState item : round.gradedItems()) {
+                tools.addAll(judge.of(mock, round, item));
+                tools.addAll(mock.tools(round, item));
+            }
         });
         return tools;
     }

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import onsite.app.interview.mock.RoomPresenceRegistry.Side;
+import onsite.app.interview.friend.RoomPresenceRegistry.Side;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.store.SessionId;

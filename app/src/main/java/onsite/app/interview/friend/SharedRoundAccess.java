@@ -25,7 +25,7 @@ import onsite.app.platform.text.RecordJson;
 
 /// Access control for rounds with a friend: who gets in, and in which role. All state is in the database, so any server
 /// can handle any request.
-record SharedRoundAccess(MockContext mocks) {
+record SharedRoundAccess(MockContext mocks, RoomPresenceRegistry presence) {
     static final String COOKIE = "onsite-seat";
 
     AppContext app() {

@@ -62,7 +62,7 @@ record SharedRoundActions(
     private void act(Context context, BiConsumer<Context, RoundWithFriend> action) {
         RoundWithFriend shared = seat.apply(context);
         action.accept(context, shared);
-        rounds.mocks().live().changed(shared.id());
+        rounds.presence().changed(shared.id());
         context.redirect(shared.address(), HttpStatus.SEE_OTHER);
     }
 
@@ -210,7 +210,7 @@ record SharedRoundActions(
         Submission code = MockFormFields.submission(shared.item(), language, text(shared, language.id()));
         SubmissionId id = rounds.app().submissions().submit(shared.link().candidate(), code, scope);
         add(shared, all ? new MockEvent.Submitted(ITEM, Optional.of(id)) : new MockEvent.Run(ITEM, Optional.of(id)));
-        rounds.mocks().onVerdict(id, () -> rounds.mocks().live().changed(shared.id()));
+        rounds.mocks().onVerdict(id, () -> rounds.presence().changed(shared.id()));
     }
 
     /// A shared text, with the characters that databases can't store replaced: NUL and unpaired surrogates.

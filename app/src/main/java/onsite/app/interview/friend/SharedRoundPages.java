@@ -44,9 +44,9 @@ public final class SharedRoundPages implements Routes {
     private final SharedRoundViewBuilder views;
     private final LocalNetworkSharing network;
 
-    public SharedRoundPages(MockContext mocks, LocalNetworkSharing network) {
+    public SharedRoundPages(MockContext mocks, RoomPresenceRegistry presence, LocalNetworkSharing network) {
         this.app = mocks.app();
-        this.rounds = new SharedRoundAccess(mocks);
+        this.rounds = new SharedRoundAccess(mocks, presence);
         this.briefs = new InterviewerBriefBuilder(app);
         this.views = new SharedRoundViewBuilder(rounds, briefs);
         this.network = network;
@@ -141,7 +141,7 @@ public final class SharedRoundPages implements Routes {
                                             Duration.between(app.now(), link.keptUntil())
                                                     .toSeconds(),
                                             RequestIdentity.link(context, "").startsWith("https:") ? "; Secure" : ""));
-            rounds.mocks().live().changed(link.id());
+            rounds.presence().changed(link.id());
         }
         context.redirect(address, HttpStatus.SEE_OTHER);
     }
@@ -185,7 +185,7 @@ public final class SharedRoundPages implements Routes {
         RoundWithFriend shared = rounds.ofHost(context);
         rounds.links().withdraw(shared.id());
         new SharedRoundActions(rounds, briefs, rounds::ofHost).end(shared);
-        rounds.mocks().live().changed(shared.id());
+        rounds.presence().changed(shared.id());
         network.close(shared.id());
         context.redirect(shared.address(), HttpStatus.SEE_OTHER);
     }

@@ -20,7 +20,6 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import onsite.app.interview.friend.CollaborativeText.Edit;
-import onsite.app.interview.mock.RoomPresenceRegistry;
 import onsite.app.platform.refusal.RefusalException;
 import onsite.app.platform.text.Json;
 import org.eclipse.jetty.websocket.api.Callback;
@@ -60,7 +59,7 @@ final class SharedRoundSocket {
 
     private SharedRoundSocket(SharedRoundAccess rounds, WsContext browser) {
         this.rounds = rounds;
-        this.rooms = rounds.mocks().live();
+        this.rooms = rounds.presence();
         this.browser = browser;
         this.shared = Objects.requireNonNull(browser.<RoundWithFriend>attribute(SEAT));
     }
@@ -105,7 +104,7 @@ final class SharedRoundSocket {
     }
 
     private void run() {
-        rooms.join(shared.id(), shared.side(), this, this::note, null);
+        rooms.join(shared.id(), shared.side(), this, this::note);
         try {
             long beatNanos = System.nanoTime();
             while (!closed) {

@@ -3,7 +3,6 @@ package onsite.app.interview.friend;
 import java.util.List;
 import java.util.Optional;
 import onsite.app.interview.mock.MockHomeView;
-import onsite.app.interview.mock.RoomPresenceRegistry;
 import onsite.app.interview.mock.RoundTimer;
 import onsite.app.platform.drawing.DesignCanvas;
 import onsite.app.platform.submissions.ProblemStatement;

@@ -42,7 +42,7 @@ record SharedRoundViewBuilder(SharedRoundAccess rounds, InterviewerBriefBuilder 
                 shared.side().id(),
                 shared.host(),
                 shared.other(),
-                rounds.mocks().live().has(shared.id(), shared.side().other()),
+                rounds.presence().has(shared.id(), shared.side().other()),
                 shared.phase(rounds.app().now()).id(),
                 shared.stamp());
     }

@@ -1,6 +1,5 @@
 package onsite.app.interview.loops;
 
-import io.javalin.http.Context;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -8,12 +7,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import onsite.app.interview.debrief.RoundDebrief;
 import onsite.app.interview.mock.MockUserContext;
-import onsite.app.interview.mock.RoomPresenceRegistry;
 import onsite.app.platform.rounds.InterviewLoopState;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundPlan;
 import onsite.app.platform.rounds.RoundState;
-import onsite.app.platform.web.RequestIdentity;
 import onsite.coach.mock.HiringDecision;
 import onsite.coach.mock.MockLoop.LoopRound;
 import onsite.coach.mock.RoundResult;
@@ -26,8 +23,7 @@ import onsite.exercise.text.HumanFormat;
 /// The view model of a mock interview loop.
 ///
 /// @param begun the rounds that have started, in order
-/// @param link the URL of the interviewer's page
-public record LoopView(MockUserContext mock, InterviewLoopState loop, List<RoundState> begun, String link) {
+public record LoopView(MockUserContext mock, InterviewLoopState loop, List<RoundState> begun) {
 
     /// @param address its page's URL; empty until it starts
     /// @param lines its contents, or how it went
@@ -50,9 +46,8 @@ public record LoopView(MockUserContext mock, InterviewLoopState loop, List<Round
         }
     }
 
-    static LoopView of(Context context, MockUserContext mock, InterviewLoopState loop) {
-        String link = RequestIdentity.link(context, "/interviewer/" + loop.link());
-        return new LoopView(mock, loop, mock.sessions().rounds(loop), link);
+    static LoopView of(MockUserContext mock, InterviewLoopState loop) {
+        return new LoopView(mock, loop, mock.sessions().rounds(loop));
     }
 
     public List<Round> rounds() {
@@ -75,10 +70,6 @@ public record LoopView(MockUserContext mock, InterviewLoopState loop, List<Round
 
     public String length() {
         return HumanFormat.minutes(loop.loop().duration().toMinutes());
-    }
-
-    public boolean interviewerThere() {
-        return mock.mocks().live().has(loop.id(), RoomPresenceRegistry.Side.INTERVIEWER);
     }
 
     /// The reasons for the decision; empty until then.

@@ -111,7 +111,7 @@ record MockHomeBuilder(MockUserContext mock) {
                         loop.name(),
                         loop.loop().level().label(),
                         mock.app().results().moment(loop.startedAt()),
-                        LoopView.of(context, mock, loop).summary()));
+                        LoopView.of(mock, loop).summary()));
         Stream<MockHomeView.Past> singles =
                 mock.sessions().singles(SINGLES).stream().map(each -> MockPages.past(mock, each));
         return Stream.concat(loops, singles)

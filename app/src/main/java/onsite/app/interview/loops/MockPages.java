@@ -241,7 +241,7 @@ public record MockPages(MockContext mocks) implements Routes {
 
     private void loop(MockUserContext mock, Context context) {
         InterviewLoopState loop = mock.loop(context);
-        LoopView view = LoopView.of(context, mock, loop);
+        LoopView view = LoopView.of(mock, loop);
         mocks.app().show(context, "interview/loops/mock", "Mock loop: " + loop.name(), Section.MOCK, view);
     }
 

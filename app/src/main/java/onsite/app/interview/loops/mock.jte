@@ -62,29 +62,6 @@
     <section class="stack" aria-labelledby="about">
     <h2 id="about">${view.friend().isEmpty() ? "About this interview" : "Getting a decision"}</h2>
     @if(!view.friend().isEmpty())<p id="friend" class="muted">${view.friend()}</p>@endif
-    @if(view.hasInterviewer())
-    <details class="more" open="${view.interviewerThere()}"><summary>Let a friend interview you</summary>
-      <p>
-        @if(chrome.visitor().inGroup())
-        Send this address to somebody in your group.
-        @else
-        Have them open this address in another browser window on this computer.
-        @endif
-        It shows the answers, so don't peek.
-        @if(view.interviewerThere())
-        Your interviewer is here.
-        @endif
-      </p>
-      <p><code id="link">${view.link()}</code></p>
-      <div class="row">
-        <button type="button" class="small" data-copy="link">
-          ${Icons.of("copy")}
-          <span class="words">Copy</span>
-        </button>
-        <a href="${view.link()}" target="_blank" rel="noopener">Open</a>
-      </div>
-    </details>
-    @endif
     @if(!view.tips().isEmpty())
     <details class="more"><summary>Tips for ${view.loop().company()}</summary><ul class="plain-list">@for(String line : view.tips())<li>${line}</li>@endfor</ul></details>
     @endif

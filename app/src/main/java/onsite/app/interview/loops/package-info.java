@@ -2,8 +2,7 @@
 ///
 /// [MockHomeBuilder] arranges the page around the interviews ahead.
 /// [MockPages] starts rounds and loops, and [LoopView] shows one. [FinishedLoop] has the hiring decision, which
-/// `onsite.coach.mock` makes. [InterviewerPages] is for a person who conducts the loop, and [LiveSocketRoutes] sends
-/// them the candidate's code as it's typed. [RoundKeeper] stores what no page has asked for.
+/// `onsite.coach.mock` makes.  [RoundKeeper] stores what no page has asked for.
 @NullMarked
 package onsite.app.interview.loops;
 

@@ -26,7 +26,7 @@
       <p class="hint-line" id="choice-help">If you've seen the one that you choose, the round is graded, but counts as practice.</p>
     </div>
   @endif
-  @if(format.kind().equals(onsite.exercise.ExerciseId.QUESTION))
+  @if(format.exerciseKind().equals(onsite.exercise.ExerciseId.QUESTION))
     <p id="limits">Onsite can't tell by itself whether an answer is good. For a grade, you need a language model, any chat, or a friend, after the round. Without one, you get strong answers to compare yours with.</p>
   @endif
   @if(!format.isAssessment())@template.interview.mock.models(chrome = chrome)@endif

@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import onsite.app.exercises.systemdesign.DesignRooms;
 import onsite.app.interview.debrief.RoundDebrief;
 import onsite.app.interview.feedback.FeedbackService;
 import onsite.app.interview.mock.MockContext;
@@ -37,12 +36,10 @@ public final class BriefingRoutes implements Routes {
 
     private final MockContext mocks;
     private final FeedbackService feedback;
-    private final DesignRooms designs;
 
     public BriefingRoutes(MockContext mocks, FeedbackService feedback) {
         this.mocks = mocks;
         this.feedback = feedback;
-        this.designs = new DesignRooms(mocks.app());
     }
 
     @Override
@@ -70,11 +67,11 @@ public final class BriefingRoutes implements Routes {
     }
 
     private void brief(UserContext user, Context context) {
-        respond(context, new RoundBriefer(mocks, designs, user, round(user, context), site(context)).briefing());
+        respond(context, new RoundBriefer(mocks, user, round(user, context), site(context)).briefing());
     }
 
     private void runTool(UserContext user, Context context) {
-        Interviewer interviewer = new RoundBriefer(mocks, designs, user, round(user, context), site(context))
+        Interviewer interviewer = new RoundBriefer(mocks, user, round(user, context), site(context))
                 .interviewer()
                 .orElseThrow(() -> Refusals.conflict("No tools", "This round has no interviewer right now."));
         context.result(interviewer.run(

@@ -88,16 +88,18 @@ final class RemoteInterview {
     String say(String round, String words, String reply) {
         RoundBriefing now = running(round);
         String form = switch (now.kind()) {
-            case CODING, SCRIPTED -> "/ask";
+            case CODING, SCRIPTED, DESIGN -> "/ask";
             case QUESTION -> "/answer";
-            case DESIGN -> "/say";
+
             case ELSEWHERE, OVER -> throw new BadInputException(now.setup());
         };
         if (words.isBlank() && reply.isBlank()) {
             throw new BadInputException("Pass the candidate's words, your reply, or both.");
         }
         movedOn.remove(round);
-        post(now, form, Map.of("text", words, "turn", reply));
+        server.post(
+                "/interview/session/" + round + form,
+                Map.of("item", String.valueOf(now.item()), "text", words, "turn", reply));
         return news(round);
     }
 
@@ -184,9 +186,6 @@ final class RemoteInterview {
         if (now.unscored() && warned.add(round)) {
             return "The round is still running: the candidate hasn't finished in the browser, and their latest work"
                     + " only counts if they submit it there. Call end_round again once they have, or want to stop.";
-        }
-        if (now.kind() == Kind.DESIGN) {
-            post(now, "/end", Map.of());
         }
         server.post("/interview/session/" + round + "/end", Map.of());
         return withOnward(round, server.get(path(round) + "/reading").body());

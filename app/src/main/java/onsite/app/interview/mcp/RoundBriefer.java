@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import onsite.app.exercises.systemdesign.DesignRooms;
 import onsite.app.interview.mcp.RoundBriefing.Kind;
 import onsite.app.interview.mock.MockContext;
 import onsite.app.interview.room.InterviewSnapshot;
 import onsite.app.platform.context.UserContext;
+import onsite.app.platform.context.Workspace;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.roundformats.Room;
 import onsite.app.platform.rounds.RoundExerciseState;
@@ -19,7 +19,7 @@ import onsite.interviewer.Interviewer;
 /// Describes a round for an assistant. Besides what the round's page shows, it has the interviewer's brief.
 ///
 /// @param site the server's URL, for links
-record RoundBriefer(MockContext mocks, DesignRooms designs, UserContext user, RoundState round, String site) {
+record RoundBriefer(MockContext mocks, UserContext user, RoundState round, String site) {
     private static final String CODING = """
             Actions:
             - test: input, expected. A test of the candidate's own, written like the examples.
@@ -58,12 +58,7 @@ record RoundBriefer(MockContext mocks, DesignRooms designs, UserContext user, Ro
             return briefing(Kind.OVER, round.address(), "", List.of(), result);
         }
         RoundExerciseState item = current.get();
-        Optional<DesignRooms.Snapshot> design = designs.snapshot(user, item.room());
-        if (design.isPresent()) {
-            DesignRooms.Snapshot it = design.get();
-            String setup = interviewer().map(each -> setup(each, DESIGN)).orElse("");
-            return briefing(Kind.DESIGN, item.room(), setup, it.lines(), it.screen());
-        }
+
         InterviewSnapshot talk = InterviewSnapshot.of(mocks, user, round).orElseThrow();
         if (talk.interviewer().isEmpty()) {
             String elsewhere = "This exercise needs the browser. Ask the candidate to open " + site + round.address()
@@ -74,6 +69,15 @@ record RoundBriefer(MockContext mocks, DesignRooms designs, UserContext user, Ro
                 .map(line -> (line.candidate() ? RoundBriefing.CANDIDATE : "Interviewer: ") + line.text())
                 .toList();
         Interviewer interviewer = talk.interviewer().get();
+        Optional<Workspace.WithConversation> design = mocks.user(user).ownConversation(round, item);
+        if (design.isPresent()) {
+            return briefing(
+                    Kind.DESIGN,
+                    item.room(),
+                    setup(interviewer, DESIGN),
+                    lines,
+                    interviewer.timeLeft() + " " + design.get().describe());
+        }
         if (item.isProblem()) {
             String actions = talk.starters() + "\n\n" + CODING + (item.plan().traced() ? TRACED : "");
             String offer = InterviewSnapshot.offersExtra(mocks, user, round) ? "\n\n" + EXTRA : "";
@@ -91,9 +95,7 @@ record RoundBriefer(MockContext mocks, DesignRooms designs, UserContext user, Ro
 
     /// Empty once the round is over, and for an exercise that needs the browser.
     Optional<Interviewer> interviewer() {
-        return round.current()
-                .flatMap(item -> designs.interviewer(user, item.room()))
-                .or(() -> InterviewSnapshot.of(mocks, user, round).flatMap(InterviewSnapshot::interviewer));
+        return InterviewSnapshot.of(mocks, user, round).flatMap(InterviewSnapshot::interviewer);
     }
 
     private String browserActions(RoundExerciseState item) {

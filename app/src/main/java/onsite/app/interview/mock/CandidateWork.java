@@ -33,7 +33,18 @@ public record CandidateWork(MockUserContext mock, RoundState round, RoundExercis
     /// @param seq of the round's event that it follows
     /// @param id unique within the conversation
     /// @param at when it was submitted
-    public record Judged(int seq, String id, Instant at, Submission submission, Judgement judgement) {
+    /// @param judgedAt when it got its verdict
+    public record Judged(int seq, String id, Instant at, Instant judgedAt, Submission submission, Judgement judgement) {
+        private static Judged of(int seq, String id, StoredSubmission stored) {
+            StoredSubmission.Judged judged = stored.judged().orElseThrow();
+            return new Judged(seq, id, stored.at(), judged.at(), stored.submission(), judged.judgement());
+        }
+
+        /// The id of the interviewer's line about it.
+        public String lineId() {
+            return "on-" + id;
+        }
+
         public boolean isAccepted() {
             return judgement.verdict() == Verdict.ACCEPTED;
         }
@@ -94,12 +105,7 @@ public record CandidateWork(MockUserContext mock, RoundState round, RoundExercis
         for (int i = 0; i < all.size(); i++) {
             StoredSubmission whole =
                     mock.user().journal().history().find(all.get(i).id()).orElseThrow();
-            judged.add(new Judged(
-                    seqs.get(i),
-                    whole.id().text(),
-                    whole.at(),
-                    whole.submission(),
-                    whole.judgement().orElseThrow()));
+            judged.add(Judged.of(seqs.get(i), whole.id().text(), whole));
         }
         return judged;
     }
@@ -111,13 +117,8 @@ public record CandidateWork(MockUserContext mock, RoundState round, RoundExercis
                     .journal()
                     .history()
                     .find(sent.id())
-                    .ifPresent(stored -> stored.judgement()
-                            .ifPresent(judgement -> judged.add(new Judged(
-                                    sent.seq(),
-                                    String.valueOf(sent.seq()),
-                                    stored.at(),
-                                    stored.submission(),
-                                    judgement))));
+                    .filter(stored -> stored.judged().isPresent())
+                    .ifPresent(stored -> judged.add(Judged.of(sent.seq(), String.valueOf(sent.seq()), stored)));
         }
         return judged;
     }

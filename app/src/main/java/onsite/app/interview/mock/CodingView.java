@@ -44,11 +44,10 @@ public record CodingView(
     public record Run(String id, String title, VerdictBadge verdict) {}
 
     /// The editor's configuration, as JSON that's safe inside a script element.
-    public Html json(String session, int item, boolean live) {
+    public Html json(String session, int item) {
         ObjectNode json = JsonNodeFactory.instance.objectNode();
         json.put("session", session)
                 .put("item", item)
-                .put("live", live)
                 .put("assessed", this.item.plan().assessed())
                 .put("slug", problem.slug().text())
                 .put("language", language());

@@ -15,7 +15,6 @@ import onsite.app.platform.roundformats.RoundFormat;
 import onsite.app.platform.roundformats.RoundFormats;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundState;
-import onsite.app.platform.store.SessionId;
 import onsite.app.platform.store.SubmissionId;
 import onsite.app.platform.submissions.SubmissionEvent;
 import onsite.app.platform.text.DisplaySanitizer;
@@ -31,7 +30,7 @@ public record MockContext(
         List<Feature> features,
         RoundFormats formats,
         PerPersonCache<MockSessionService> sessions,
-        RoomPresenceRegistry live,
+
         DraftJudge drafts,
         Predicate<Language> available) {
 
@@ -44,14 +43,6 @@ public record MockContext(
     /// A route's handler that builds the user context first.
     public Handler withUser(BiConsumer<MockUserContext, Context> handler) {
         return context -> handler.accept(user(context), context);
-    }
-
-    /// For an interviewer's request: the context of the candidate who owns the link.
-    public MockUserContext interviewer(Context context) {
-        return SessionId.of(context.pathParam("id"))
-                .flatMap(app.store()::owner)
-                .map(candidate -> user(app.user(candidate)))
-                .orElseGet(() -> user(context));
     }
 
     public MockUserContext user(UserContext user) {

@@ -1,11 +1,9 @@
 package onsite.app.interview.mock;
 
 import java.time.Clock;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import onsite.app.platform.rounds.FirstSight;
@@ -32,14 +30,12 @@ import onsite.exercise.interview.RoundType;
 ///
 /// @param random must be unpredictable
 /// @param foreseen see [RoundPlan#foreseen]
-/// @param onChange called with a loop's id when it changes, to notify its viewers
 public record MockSessionService(
         Journal journal,
         FirstSight firstSight,
         Clock clock,
         RandomGenerator random,
-        Function<RoundType, OptionalDouble> foreseen,
-        Consumer<SessionId> onChange) {
+        Function<RoundType, OptionalDouble> foreseen) {
     public RoundResults results() {
         return firstSight.results();
     }
@@ -69,14 +65,6 @@ public record MockSessionService(
         return InterviewLoopState.of(log().of(id));
     }
 
-    /// The loop that an interviewer's link points to.
-    public Optional<InterviewLoopState> behind(SessionId link) {
-        return log().of(link).stream()
-                .findFirst()
-                .flatMap(event -> event.as(MockEvent.Link.class))
-                .flatMap(it -> loop(it.loop()));
-    }
-
     /// A loop's started rounds, in order.
     public List<RoundState> rounds(InterviewLoopState loop) {
         return loop.rounds().keySet().stream()
@@ -89,11 +77,6 @@ public record MockSessionService(
     /// The earlier attempts at a loop's rounds, oldest first.
     public List<RoundState> replaced(InterviewLoopState loop) {
         return loop.replaced().stream().flatMap(id -> round(id).stream()).toList();
-    }
-
-    /// The most recently started round.
-    public Optional<RoundState> latest(InterviewLoopState loop) {
-        return rounds(loop).stream().max(Comparator.comparing(RoundState::startedAt));
     }
 
     /// The rounds that belong to no loop, newest first.
@@ -124,9 +107,9 @@ public record MockSessionService(
     /// @param name of the company
     public SessionId begin(MockLoop loop, String name) {
         SessionId id = SessionId.next(random);
-        SessionId link = SessionId.next(random);
-        append(id, InterviewLoopPlan.of(loop, name, link));
-        append(link, new MockEvent.Link(id));
+
+        append(id, InterviewLoopPlan.of(loop, name));
+
         return id;
     }
 
@@ -143,13 +126,13 @@ public record MockSessionService(
         int number = round.number();
         SessionId id = begin(RoundPlan.of(loop.id(), round));
         append(loop.id(), new MockEvent.Begun(number, id, again));
-        onChange.accept(loop.id());
+
         // If two were started concurrently, the first one wins.
         return loop(loop.id()).map(now -> now.rounds().getOrDefault(number, id)).orElse(id);
     }
 
     public MockRoundLinker ownRooms() {
-        return new MockRoundLinker(log(), clock, this::begin, this::changed, firstSight);
+        return new MockRoundLinker(log(), clock, this::begin, firstSight);
     }
 
     /// A round's result; for a running round, as if it ended now.
@@ -183,7 +166,7 @@ public record MockSessionService(
         if (round.ended() || event instanceof MockEvent.Ended) {
             round(round.id()).ifPresent(results()::keep);
         }
-        changed(round);
+
         return seq;
     }
 
@@ -196,11 +179,6 @@ public record MockSessionService(
 
     private int append(SessionId session, MockEvent event) {
         return log().append(session, event, clock.instant());
-    }
-
-    /// Notifies the loop's viewers of a change, such as a new verdict.
-    public void changed(RoundState round) {
-        round.plan().loop().ifPresent(onChange);
     }
 
     /// The drafts of a round, most recently edited first.

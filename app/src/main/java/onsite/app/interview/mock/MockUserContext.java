@@ -14,12 +14,14 @@ import onsite.app.platform.pasted.PastedDesign;
 import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.roundformats.Room;
+import onsite.app.platform.roundformats.RoundFormat;
 import onsite.app.platform.rounds.InterviewLoopState;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.store.SessionId;
 import onsite.app.platform.stories.StoryEntries;
 import onsite.catalog.snapshot.LoadedContent;
+import onsite.debrief.Tool;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.ExerciseInfo;
 import onsite.exercise.InterviewerNotes;
@@ -51,31 +53,12 @@ public record MockUserContext(MockContext mocks, UserContext user, MockSessionSe
         return find(context, sessions::loop);
     }
 
-    /// The loop that an interviewer's link points to.
-    public InterviewLoopState behind(Context context) {
-        return find(context, sessions::behind);
-    }
-
     /// Resolves the session id in a URL, or throws a 404 that reveals nothing.
     private static <T> T find(Context context, Function<SessionId, Optional<T>> session) {
         return SessionId.of(context.pathParam("id"))
                 .flatMap(session)
                 .orElseThrow(() -> Refusals.notFound(
                         "No such session", "There's no interview at this address. The Mock page lists yours."));
-    }
-
-    /// Whether a person is connected as the interviewer of the round's loop.
-    public boolean hasInterviewer(RoundState round) {
-        return round.plan()
-                .loop()
-                .filter(id -> !round.plan().isAssessment())
-                .filter(id -> mocks.live().has(id, RoomPresenceRegistry.Side.INTERVIEWER))
-                .isPresent();
-    }
-
-    /// Whether a person conducts the round, through a link of its own or its loop's.
-    public boolean isWithFriend(RoundState round) {
-        return round.plan().shared() || hasInterviewer(round);
     }
 
     /// The POST URL that starts the current exercise on its own page, if it has one.
@@ -117,13 +100,29 @@ public record MockUserContext(MockContext mocks, UserContext user, MockSessionSe
                 .findFirst();
     }
 
-    /// Whether the interviewer belongs on this exercise's own page right now.
+    /// Empty unless the item's workspace stores the conversation itself.
+    public Optional<Workspace.WithConversation> ownConversation(RoundState round, RoundExerciseState item) {
+        return item.room().isEmpty()
+                ? Optional.empty()
+                : workspace(round, item)
+                        .filter(Workspace.WithConversation.class::isInstance)
+                        .map(Workspace.WithConversation.class::cast);
+    }
+
+    /// Those of the item's kind of round.
+    public List<Tool> tools(RoundState round, RoundExerciseState item) {
+        return mocks.formats().tools(new RoundFormat.Sitting(round, item, workspace(round, item)));
+    }
+
+    /// Whether the interviewer belongs on this exercise's page right now. A paused round closes the shared editor.
     public boolean isDiscussing(RoundState round, ExerciseId exercise) {
-        return round.runningSince().isPresent()
-                && round.current()
-                        .filter(item -> !item.isProblem() && item.exercise().equals(exercise))
-                        .flatMap(item -> brief(item, 1, Optional.empty()))
-                        .isPresent();
+        Optional<RoundExerciseState> current =
+                round.current().filter(item -> item.exercise().equals(exercise));
+        if (round.ended() || current.isEmpty() || current.get().isProblem()) {
+            return false;
+        }
+        return !current.get().room().isEmpty()
+                || (!round.paused() && brief(current.get(), 1, Optional.empty()).isPresent());
     }
 
     /// The editor that serves as the round's room. It only has the drafts of the newest round on an exercise.

@@ -152,12 +152,13 @@ public record RoundExercisePicker(InterviewContent content, UserContext user, Ra
                 .or(() -> format.lastOf(Round.typical(LoopPhase.ASSESSMENT))
                         .filter(Round::isAssessment)
                         .flatMap(round -> like(round, Optional.empty(), format)))
-                .orElseGet(() -> withOneExercise(format));
+                .orElseGet(() -> withOneExercise(format))
+                .ofKind(format.id());
     }
 
     /// The exercises that a candidate can choose for a round, by name. A review draws its own programs.
     public List<ExerciseInfo> choices(RoundFormat format) {
-        Stream<ExerciseInfo> ofKind = user.exercises().all(format.kind());
+        Stream<ExerciseInfo> ofKind = user.exercises().all(format.exerciseKind());
         Stream<ExerciseInfo> eligible = switch (format.draw()) {
             case ExerciseDraw.OfKind draw -> ofKind.filter(draw.eligible());
             case ExerciseDraw.InKnownLanguage _ -> ofKind;
@@ -176,7 +177,7 @@ public record RoundExercisePicker(InterviewContent content, UserContext user, Ra
                 .filter(each -> each.id().text().equals(id))
                 .findFirst()
                 .orElseThrow(() -> Refusals.notFound("No such exercise", "This kind of round has no such exercise."));
-        RoundPlan plan = format.plan(exercise);
+        RoundPlan plan = format.plan(exercise).ofKind(format.id());
         return exercise.id().is(ExerciseId.QUESTION) ? plan.asPicked() : plan;
     }
 
@@ -204,7 +205,9 @@ public record RoundExercisePicker(InterviewContent content, UserContext user, Ra
         List<ExerciseInfo> all = askable()
                 .filter(each -> each.rounds().contains(round.type()))
                 .filter(each -> (isAnyKind && round.type() != RoundType.CODING)
-                        || each.id().is(format.kind()))
+                        || each.id().is(format.exerciseKind()))
+                .filter(each -> !(format.draw() instanceof ExerciseDraw.OfKind draw)
+                        || draw.eligible().test(each))
                 .filter(each -> isRushed || !each.id().is(ExerciseId.PROBLEM) || each.difficulty() != Difficulty.EASY)
                 .toList();
         Predicate<ExerciseId> met = met();
@@ -244,10 +247,11 @@ public record RoundExercisePicker(InterviewContent content, UserContext user, Ra
     private RoundPlan withOneExercise(RoundFormat format) {
         ExerciseRegistry all = user.exercises();
         ExerciseId drawn = switch (format.draw()) {
-            case ExerciseDraw.OfKind draw -> fresh(all.all(format.kind()).filter(draw.eligible()));
+            case ExerciseDraw.OfKind draw ->
+                fresh(all.all(format.exerciseKind()).filter(draw.eligible()));
             case ExerciseDraw.Chosen draw -> draw.from().apply(all);
             case ExerciseDraw.InKnownLanguage _ ->
-                fresh(all.in(languages(), _ -> false).all(format.kind()));
+                fresh(all.in(languages(), _ -> false).all(format.exerciseKind()));
             case ExerciseDraw.ForRoundType _ ->
                 fresh(askable().filter(each -> each.rounds().contains(format.countsAs())));
             case ExerciseDraw.AsInLoop _ -> asInLoop(format.countsAs());
@@ -277,7 +281,7 @@ public record RoundExercisePicker(InterviewContent content, UserContext user, Ra
     /// A round that a friend can conduct. It needs the notes that only the format's own kind of exercise has.
     public RoundPlan withFriend(RoundFormat format) {
         RoundPlan drawn = withOneExercise(format);
-        String kind = format.kind();
+        String kind = format.exerciseKind();
         return drawn.items().getFirst().exercise().is(kind)
                 ? drawn
                 : RoundPlan.single(

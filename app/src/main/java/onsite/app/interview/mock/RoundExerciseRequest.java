@@ -12,7 +12,7 @@ import onsite.exercise.Problem;
 import onsite.exercise.interview.Question;
 import onsite.interviewer.Brief;
 
-/// A request that changes one exercise of a running round, from the candidate or a loop's interviewer.
+/// A request that changes one exercise of a running round.
 public record RoundExerciseRequest(Context context, MockUserContext mock, RoundState round, RoundExerciseState item) {
 
     /// Rejects the request if the round is over, or has no such exercise.

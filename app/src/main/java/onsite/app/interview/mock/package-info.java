@@ -2,8 +2,7 @@
 ///
 /// [MockContext] has the services of the server, and [MockUserContext] those of one candidate. [MockSessionService]
 /// starts rounds, and stores their events. [RoundExercisePicker] draws the exercises. [CandidateWork] has the current
-/// draft judged, through [DraftJudge]. [RoomPresenceRegistry] knows who is connected, and [RoomEventRelay] syncs that
-/// across several servers. [AssessmentCloser] ends an online assessment when its time is over.
+/// draft judged, through [DraftJudge]. [AssessmentCloser] ends an online assessment when its time is over.
 ///
 /// The pages are in the neighboring packages `room`, `debrief`, `loops` and `friend`, and the interviewer is in
 /// `conversation`. `onsite.app.platform.rounds` computes a round's state and result from its events.

@@ -45,7 +45,6 @@ record AnswerDraftRoutes(MockContext mocks) implements Routes {
         ObjectNode body = DraftRequestHandler.body(context);
         MockFormFields.checkLength(RequestBody.text(body, "source"));
         mock.user().drafts().put(context, AnswerDrafts.key(request.round().id(), request.index()), body);
-        mock.sessions().changed(request.round());
     }
 
     /// For pages without script.

@@ -6,7 +6,6 @@ import io.javalin.http.HttpStatus;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.function.Consumer;
-import onsite.app.interview.conversation.InterviewConversation;
 import onsite.app.interview.mock.AnswerDrafts;
 import onsite.app.interview.mock.MockContext;
 import onsite.app.interview.mock.MockFormFields;
@@ -14,10 +13,13 @@ import onsite.app.interview.mock.MockUserContext;
 import onsite.app.interview.mock.RoundExerciseRequest;
 import onsite.app.platform.modelclient.InterviewerSeat;
 import onsite.app.platform.refusal.Refusals;
+import onsite.app.platform.rounds.Conversation;
+import onsite.app.platform.rounds.ConversationLine;
 import onsite.app.platform.rounds.MockEvent;
 import onsite.app.platform.rounds.RoundState;
+import onsite.app.platform.text.DisplaySanitizer;
+import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.Routes;
-import onsite.interviewer.Brief;
 import onsite.interviewer.Interviewer;
 import onsite.interviewer.Narrator;
 import onsite.interviewer.Reply;
@@ -49,20 +51,26 @@ final class CandidateMessageRoutes implements Routes {
         routes.post(RoundActionRoutes.PATH + action, RoundExerciseRequest.form(mocks, handler));
     }
 
-    /// Takes a message, or the number of a prepared question.
+    /// Takes a message, or the id of a prepared question.
     private static void ask(RoundExerciseRequest request) {
-        Brief brief = request.brief();
-        if (request.context().formParam("question") == null) {
-            hear(request, text(request, "a message"));
-            reply(request);
+        RoundRunner runner = prepared(request);
+        String question = request.context().formParam("question");
+        if (question == null) {
+            hear(request, runner.conversation(), text(request, "a message"));
+            reply(request, runner);
             return;
         }
-        checkLimit(request);
-        int number = MockFormFields.number(request.context(), "question");
-        if (!brief.facts().containsKey(number)) {
-            throw Refusals.notFound("Not found", "There is no question " + number + ".");
+        checkLimit(runner.conversation());
+        if (!runner.conversation().answer(question)) {
+            throw Refusals.notFound("Not found", "There is no question " + DisplaySanitizer.quoted(question) + ".");
         }
-        ExerciseTalk.of(request).answer(brief, number);
+    }
+
+    /// Rejects the request if the exercise has no prepared answers.
+    private static RoundRunner prepared(RoundExerciseRequest request) {
+        var runner = RoundRunner.of(request);
+        runner.inRound().ifPresent(_ -> request.brief());
+        return runner;
     }
 
     /// With the field `notes`, the text comes from the page's box, whose content is saved as the notes.
@@ -73,13 +81,14 @@ final class CandidateMessageRoutes implements Routes {
         boolean fromNotes = context.formParam("notes") != null
                 && context.formParam("spoken") == null
                 && context.formParam("correct") == null;
+        var runner = RoundRunner.of(request);
         request.mock().user().journal().inTransaction(() -> {
-            hear(request, text);
+            hear(request, runner.conversation(), text);
             if (fromNotes) {
                 emptyBox(request, text);
             }
         });
-        reply(request);
+        reply(request, runner);
     }
 
     /// An app may only pass on its own words.
@@ -95,40 +104,32 @@ final class CandidateMessageRoutes implements Routes {
     }
 
     /// With the field `correct`, the text replaces the latest message, which has that number.
-    private static void hear(RoundExerciseRequest request, String text) {
-        checkLimit(request);
+    private static void hear(RoundExerciseRequest request, Conversation conversation, String text) {
+        checkLimit(conversation);
         Context context = request.context();
-        if (context.formParam("correct") != null) {
-            int seq = MockFormFields.number(context, "correct");
-            if (request.item().latestAsked().filter(each -> each.seq() == seq).isEmpty()) {
-                throw Refusals.conflict("Too late", "You can only correct your latest message. Send it again instead.");
-            }
-            request.add(new MockEvent.Withdrawn(request.index(), seq));
+        if (context.formParam("correct") != null && !conversation.withdraw(MockFormFields.number(context, "correct"))) {
+            throw Refusals.conflict("Too late", "You can only correct your latest message. Send it again instead.");
         }
         if (!text.isEmpty()) {
-            ExerciseTalk.of(request).hear(text, context.formParam("spoken") != null);
+            conversation.hear(text, context.formParam("spoken") != null);
         }
     }
 
-    private static void checkLimit(RoundExerciseRequest request) {
-        if (request.item().asked().size() >= MESSAGES_MAX) {
+    private static void checkLimit(Conversation conversation) {
+        if (conversation.lines().stream().filter(ConversationLine::mine).count() >= MESSAGES_MAX) {
             throw Refusals.conflict("Too many messages", "You can send up to " + MESSAGES_MAX + " messages.");
         }
     }
 
     /// Speech gets its reply once the candidate is quiet.
-    private static void reply(RoundExerciseRequest request) {
-        var talk = ExerciseTalk.of(request);
+    private static void reply(RoundExerciseRequest request, RoundRunner runner) {
         if (isFromApp(request)) {
-            talk.sayAs(InterviewerSeat.APP, Interviewer.spoken(MockFormFields.text(request.context(), "turn")));
+            String words = Interviewer.spoken(MockFormFields.text(request.context(), "turn"));
+            Conversation now = RoundRunner.of(request.reloaded()).conversation();
+            now.store(Conversation.Turn.by(InterviewerSeat.APP, words), now.mark());
         } else if (request.context().formParam("spoken") == null) {
-            startTurn(talk);
+            runner.startTurn();
         }
-    }
-
-    /// @return false if there's no model, or a friend interviews
-    private static boolean startTurn(ExerciseTalk talk) {
-        return !talk.mock().isWithFriend(talk.round()) && talk.seat().takeTurn(new ExerciseInterviewer(talk));
     }
 
     /// Leaves alone what was typed since. The sent text replaces an earlier draft of it.
@@ -149,7 +150,7 @@ final class CandidateMessageRoutes implements Routes {
 
     /// The fields become one message.
     private static void approach(RoundExerciseRequest request) {
-        request.brief();
+        RoundRunner runner = prepared(request);
         var message = new StringJoiner("\n");
         addField(message, "", MockFormFields.text(request.context(), "text"));
         addField(message, "Time: ", MockFormFields.text(request.context(), "time"));
@@ -157,8 +158,8 @@ final class CandidateMessageRoutes implements Routes {
         if (message.length() == 0) {
             throw Refusals.invalid("Something is missing", "Write your approach or its complexity first.");
         }
-        hear(request, message.toString());
-        reply(request);
+        hear(request, runner.conversation(), message.toString());
+        reply(request, runner);
     }
 
     private static void addField(StringJoiner message, String label, String value) {
@@ -167,61 +168,53 @@ final class CandidateMessageRoutes implements Routes {
         }
     }
 
+    /// The field `given` counts the hints that the page showed, so that a double click doesn't cost two.
     private static void hint(RoundExerciseRequest request) {
-        int hints = request.brief().hints().size();
-        var talk = ExerciseTalk.of(request);
-        int next = talk.nextHint()
-                .orElseThrow(() -> Refusals.conflict("No more hints", "You've seen all " + hints + " hints."));
-        talk.giveHint(next, false);
+        Conversation conversation = prepared(request).conversation();
+        String given = FormParams.field(request.context(), "given");
+        if (!given.isEmpty() && !given.equals(String.valueOf(conversation.hintsGiven()))) {
+            return;
+        }
+        if (!conversation.hasHint()) {
+            throw Refusals.conflict(
+                    "No more hints",
+                    "You've seen all " + request.brief().hints().size() + " hints.");
+        }
+        conversation.giveHint();
     }
 
     private static void probe(RoundExerciseRequest request) {
-        var talk = ExerciseTalk.of(request);
-        talk.nextProbe().ifPresent(talk::say);
+        Conversation conversation = RoundRunner.of(request).conversation();
+        conversation.nextProbe().ifPresent(conversation::say);
     }
 
     private static void check(RoundExerciseRequest request) {
-        var talk = ExerciseTalk.of(request);
-        if (!talk.canCheck() || request.round().paused()) {
+        var runner = RoundRunner.of(request);
+        Optional<ExerciseConversation> conversation = runner.inRound().filter(ExerciseConversation::canCheck);
+        if (conversation.isEmpty() || request.round().paused()) {
             throw Refusals.conflict("Not now", "The judge can't check this exercise right now.");
         }
-        Reply result = Narrator.check(talk.check(), request.brief().agenda());
-        talk.reloaded().ifPresent(now -> now.say(result));
+        Reply result =
+                Narrator.check(conversation.get().check(), request.brief().agenda());
+        runner.reloaded().ifPresent(now -> now.conversation().say(result));
     }
 
     /// The page calls this now and then, so that the interviewer can speak up, and to follow a reply that's arriving.
     /// Responds with 204 if nothing has changed.
     private static void observe(MockUserContext mock, Context context) {
         RoundState round = mock.round(context);
-        Optional<ExerciseTalk> talk =
-                round.current().filter(_ -> !round.ended()).map(item -> new ExerciseTalk(mock, round, item));
-        if (talk.isPresent() && talk.get().seat().stream(context)) {
+        if (round.ended() || round.current().isEmpty()) {
+            context.status(HttpStatus.NO_CONTENT);
             return;
         }
-        if (talk.isPresent() && speakUp(talk.get())) {
+        var runner = RoundRunner.of(mock, round, round.current().get());
+        if (runner.seat().stream(context)) {
+            return;
+        }
+        if (runner.speakUp()) {
             context.redirect(round.address(), HttpStatus.SEE_OTHER);
         } else {
             context.status(HttpStatus.NO_CONTENT);
         }
-    }
-
-    /// @return whether the interviewer did
-    private static boolean speakUp(ExerciseTalk talk) {
-        if (talk.round().paused()
-                || talk.item().plan().assessed()
-                || talk.mock().isWithFriend(talk.round())
-                || talk.seat().isSpeaking()) {
-            return false;
-        }
-        InterviewConversation conversation = talk.conversation();
-        Optional<Reply> clock = Narrator.clock(talk.left(), conversation.transcript());
-        clock.ifPresent(talk::say);
-        boolean seemsStuck = clock.isEmpty()
-                && talk.left().isPositive()
-                && !conversation.isExhausted()
-                && !conversation.isModelDown()
-                && ExerciseInterviewer.quiet(talk).compareTo(ExerciseInterviewer.QUIET_MAX) >= 0;
-        boolean isDue = !conversation.isHeldByApp() && (conversation.hasNews() || seemsStuck);
-        return (isDue && startTurn(talk)) || clock.isPresent();
     }
 }

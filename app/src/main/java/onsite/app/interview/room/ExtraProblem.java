@@ -36,10 +36,9 @@ record ExtraProblem(MockUserContext mock, RoundState round) {
             return false;
         }
         return problems.stream().allMatch(each -> mock.sessions().accepted(each).isPresent())
-                && (mock.hasInterviewer(round)
-                        || InterviewConversation.of(mock, round, round.items().getLast())
-                                .transcript()
-                                .has(Move.CLOSE));
+                && InterviewConversation.of(mock, round, round.items().getLast())
+                        .transcript()
+                        .has(Move.CLOSE);
     }
 
     /// Empty if none is offered, such as after a double click.

@@ -35,14 +35,15 @@ public record InterviewSnapshot(
     public static Optional<InterviewSnapshot> of(MockContext mocks, UserContext user, RoundState round) {
         MockUserContext mock = mocks.user(user);
         return round.current()
-                .map(item -> new InterviewSnapshot(
-                        item.index(),
-                        new ExerciseInterviewer(new ExerciseTalk(mock, round, item)).interviewer(),
-                        InterviewConversation.of(mock, round, item).lines().stream()
+                .map(item -> RoundRunner.of(mock, round, item))
+                .map(runner -> new InterviewSnapshot(
+                        runner.item().index(),
+                        round.ended() ? Optional.empty() : runner.interviewer(),
+                        runner.conversation().lines().stream()
                                 .map(line ->
                                         new Message(line.mine(), line.line().words()))
                                 .toList(),
-                        CodingView.of(mock, round, item)
+                        CodingView.of(mock, round, runner.item())
                                 .map(InterviewSnapshot::starters)
                                 .orElse(""),
                         mock.entrance(round)));

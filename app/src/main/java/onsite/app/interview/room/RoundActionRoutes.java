@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import onsite.app.interview.mock.AssessmentCloser;
 import onsite.app.interview.mock.MockContext;
 import onsite.app.interview.mock.MockFormFields;
 import onsite.app.interview.mock.MockUserContext;
@@ -16,6 +15,7 @@ import onsite.app.interview.mock.RoundExerciseRequest;
 import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.rounds.CandidateTestChecker;
 import onsite.app.platform.rounds.MockEvent;
+import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.web.RepeatedForms;
 import onsite.app.platform.web.Routes;
@@ -36,7 +36,10 @@ public record RoundActionRoutes(MockContext mocks) implements Routes {
         new AnswerDraftRoutes(mocks).addTo(routes);
         routes.post(PATH + "pause", onClock(new MockEvent.Paused(OptionalInt.empty())));
         routes.post(PATH + "resume", onClock(new MockEvent.Resumed(OptionalInt.empty())));
-        routes.post(PATH + "end", onClock(new MockEvent.Ended(OptionalInt.empty())));
+        routes.post(
+                PATH + "end",
+                mocks.withUser((mock, context) ->
+                        context.redirect(RoundRunner.end(mock, mock.round(context), context), HttpStatus.SEE_OTHER)));
         routes.post(
                 PATH + "extra",
                 RepeatedForms.once(onRound((context, round) -> new ExtraProblem(mocks.user(context), round).draw())));
@@ -57,15 +60,16 @@ public record RoundActionRoutes(MockContext mocks) implements Routes {
 
     /// After the end, this stores nothing.
     private Handler onClock(MockEvent event) {
-        return onRound((context, round) -> {
+        return onRound((_, round) -> {
             if (round.plan().isAssessment()) {
-                if (!(event instanceof MockEvent.Ended)) {
-                    throw Refusals.conflict("One clock", "You can't pause or reopen an online assessment.");
-                }
-                new AssessmentCloser(mocks.user(context)).close(round.id());
-                return Optional.empty();
+                throw Refusals.conflict("One clock", "You can't pause or reopen an online assessment.");
             }
-
+            if (event instanceof MockEvent.Paused
+                    && round.current()
+                            .filter(RoundExerciseState::isOpenOnOwnPage)
+                            .isPresent()) {
+                throw Refusals.conflict("No pause", "You can't pause this exercise once it has begun.");
+            }
             return round.ended() ? Optional.empty() : Optional.of(event);
         });
     }

@@ -10,13 +10,11 @@ import onsite.app.interview.conversation.CodingStage;
 import onsite.app.interview.mock.MockContext;
 import onsite.app.interview.mock.MockFormFields;
 import onsite.app.interview.mock.MockUserContext;
-import onsite.app.interview.mock.RoomPresenceRegistry;
 import onsite.app.interview.mock.RoundExerciseRequest;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.rounds.MockEvent;
 import onsite.app.platform.rounds.RoundExerciseState;
-import onsite.app.platform.rounds.RoundPlan;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.store.DraftKey;
 import onsite.app.platform.store.SubmissionId;
@@ -72,10 +70,6 @@ public record RoundCodeRoutes(MockContext mocks) implements Routes {
         mocks.app()
                 .submissions()
                 .prepare(user.person(), request.item().exercise().slug(), language, source);
-        // A fallback: the candidate's WebSocket to the interviewer is faster, but may be down.
-        RoundPlan plan = request.round().plan();
-        String code = RoomPresenceRegistry.code(plan.number(), request.index(), language.id(), source);
-        plan.loop().ifPresent(loop -> mocks.live().typed(loop, code));
     }
 
     /// The draft key from the query, such as `?item=0&language=java`.
@@ -133,10 +127,11 @@ public record RoundCodeRoutes(MockContext mocks) implements Routes {
                 ownTests
                         ? new MockEvent.Run(item.index(), Optional.of(id))
                         : new MockEvent.Submitted(item.index(), Optional.of(id)));
-        mocks.onVerdict(id, () -> {
-            mock.sessions().round(request.round().id()).ifPresent(now -> askForComplexity(mock, now, item.index()));
-            mock.sessions().changed(request.round());
-        });
+        mocks.onVerdict(
+                id,
+                () -> mock.sessions()
+                        .round(request.round().id())
+                        .ifPresent(now -> askForComplexity(mock, now, item.index())));
         context.status(202).contentType("application/json").result(RecordJson.write(Map.of("id", id.text())));
     }
 

@@ -8,6 +8,7 @@ import onsite.app.interview.mock.CodingView;
 import onsite.app.interview.mock.MockUserContext;
 import onsite.app.interview.mock.QuestionView;
 import onsite.app.interview.mock.RoundTimer;
+import onsite.app.platform.context.Workspace;
 import onsite.app.platform.roundformats.Room;
 import onsite.app.platform.rounds.FollowUpAnswers;
 import onsite.app.platform.rounds.RoundExerciseState;
@@ -21,13 +22,13 @@ import onsite.app.platform.rounds.RoundState;
 public record RoundInProgressView(
         RoundState round,
         RoundTimer timer,
-        boolean interviewerThere,
+
         boolean counts,
         boolean unsubmitted,
         boolean offersExtra,
         String room,
         Optional<Room.OwnPage> invitation,
-        Optional<MessageBoxView> messageBox,
+        Optional<Workspace.WithConversation> ownConversation,
         Optional<CodingView> coding,
         Optional<QuestionView> question,
         Optional<InterviewConversation> conversation,
@@ -35,22 +36,21 @@ public record RoundInProgressView(
 
     static RoundInProgressView of(MockUserContext mock, RoundState round) {
         Optional<RoundExerciseState> current = round.current();
+        Optional<RoundRunner> runner =
+                current.filter(item -> !item.plan().assessed()).map(item -> RoundRunner.of(mock, round, item));
         return new RoundInProgressView(
                 round,
                 RoundTimer.of(mock.mocks(), round),
-                mock.hasInterviewer(round),
                 mock.sessions().result(round).counts(),
                 round.gradedItems().stream().anyMatch(item -> new CandidateWork(mock, round, item).isUnsubmitted()),
                 new ExtraProblem(mock, round).isOffered(),
                 mock.entrance(round).orElse(""),
                 current.flatMap(mock::ownPage),
-                current.flatMap(item -> mock.brief(round, item).map(brief -> new MessageBoxView(brief, item))),
+                current.flatMap(item -> mock.ownConversation(round, item)),
                 current.flatMap(item -> CodingView.of(mock, round, item)),
                 current.filter(item -> !item.isProblem()).map(item -> QuestionView.of(mock, round, item)),
-                current.filter(item -> !item.plan().assessed())
-                        .map(item -> InterviewConversation.of(mock, round, item)),
-                current.filter(item -> !item.plan().assessed())
-                        .map(item -> TalkView.of(new ExerciseTalk(mock, round, item))));
+                runner.flatMap(RoundRunner::inRound).map(ExerciseConversation::said),
+                runner.map(TalkView::of));
     }
 
     /// Whether the round has reached the stage for code.
@@ -64,9 +64,28 @@ public record RoundInProgressView(
         return round.address();
     }
 
-    /// Whether an interviewer can join, which needs a loop.
-    public boolean live() {
-        return round.plan().loop().isPresent() && !isAssessment();
+    /// Whether the candidate is working on an exercise's own page.
+    public boolean isOnOwnPage() {
+        return round.current().filter(RoundExerciseState::isOpenOnOwnPage).isPresent();
+    }
+
+    /// The ids of the parts of the page that a message may change. An exercise's own page keeps its header.
+    public String parts() {
+        String own = ownConversation.map(Workspace.WithConversation::parts).orElse("");
+        return ("talk-log clarify " + (isOnOwnPage() ? own : "session-head")).strip();
+    }
+
+    /// An exercise in the shared editor shows its own stages.
+    public boolean hasOutline() {
+        return coding.isPresent() || talk.filter(TalkView::takesMessages).isEmpty();
+    }
+
+    /// Whether ending a guided interview on its own page would skip prepared questions.
+    public boolean skipsQuestions() {
+        return ownConversation
+                        .filter(Workspace.WithConversation::hasOpenQuestions)
+                        .isPresent()
+                && talk.filter(TalkView::isLedByModel).isEmpty();
     }
 
     public boolean isAssessment() {
@@ -80,7 +99,7 @@ public record RoundInProgressView(
         if (isAssessment()) {
             return round.plan().name();
         }
-        return live() ? round.plan().title() : "Mock round";
+        return round.plan().loop().isPresent() ? round.plan().title() : "Mock round";
     }
 
     /// Whether the interviewer is waiting for an answer.

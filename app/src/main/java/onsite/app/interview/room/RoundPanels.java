@@ -30,8 +30,14 @@ public record RoundPanels(Function<AppContext, MockContext> mocks, Function<AppC
         }
         var view = RoundInProgressView.of(mock, round);
         Html head = mock.app().templates().part("interview/room/session-head", view);
+        Html controls = mock.app().templates().part("interview/room/controls", view);
         Html talk = mock.app().templates().part("interview/room/panel", view);
-        return Optional.of(new RoundPanel(round.id().text(), head, talk));
+        return Optional.of(new RoundPanel(
+                round.id().text(),
+                head,
+                controls,
+                talk,
+                view.talk().filter(TalkView::isLedByModel).isPresent()));
     }
 
     @Override

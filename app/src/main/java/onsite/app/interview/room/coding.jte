@@ -9,7 +9,7 @@
   <div class="blocks">@template.platform.submissions.blocks(statement = coding.statement())</div>
 </section>
 <section class="desk" id="coding" data-slug="${coding.problem().slug().text()}" aria-label="Your code">
-  <script type="application/json" id="code">${coding.json(view.round().id().text(), view.round().item(), view.live())}</script>
+  <script type="application/json" id="code">${coding.json(view.round().id().text(), view.round().item())}</script>
   <div class="pane-head">
     <fieldset class="languages" id="languages">
       <legend class="unseen">Language</legend>

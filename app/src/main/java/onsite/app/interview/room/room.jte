@@ -8,7 +8,7 @@
   @template.platform.editor.tab(row = "show", id = "result", label = "Tests", controls = "runs")
 </div>
 @endif
-<div class="${view.isAssessment() ? "panes assessment" : "panes"}" id="session" data-id="${view.round().id().text()}" data-paused="${view.round().paused() ? "true" : null}" data-live="${view.live() ? "true" : null}">
+<div class="${view.isAssessment() ? "panes assessment" : "panes"}" id="session" data-id="${view.round().id().text()}" data-paused="${view.round().paused() ? "true" : null}">
   @if(view.round().paused())
   <div class="page narrow">@template.platform.web.panel(
       eyebrow = "The clock has stopped",
@@ -43,8 +43,8 @@
       title = "Nothing to do here",
       text = "Onsite had no exercise for this round, or it no longer exists. End the round to continue.")</div>
   @endif
-  @if(view.conversation().isPresent() && !view.round().paused() && view.room().isEmpty())
-  @template.interview.room.talk(view = view, conversation = view.conversation().get())
+  @if(view.talk().isPresent() && !view.round().paused() && view.room().isEmpty())
+  @template.interview.room.talk(view = view)
   @endif
 </div>
 @if(view.isAssessment())@template.interview.room.assessment-ending(view = view)@else@template.interview.room.ending(view = view)@endif

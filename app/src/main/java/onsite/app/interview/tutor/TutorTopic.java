@@ -72,7 +72,7 @@ record TutorTopic(
 
     private static Optional<InterviewScript> script(List<Feature> features, ExerciseId id) {
         return Feature.formats(features).all().stream()
-                .filter(format -> id.is(format.kind()))
+                .filter(format -> id.is(format.exerciseKind()))
                 .flatMap(format -> format.script().stream())
                 .findFirst();
     }

@@ -21,11 +21,11 @@ public final class QuestionAnswers {
         if (Story.isAskedFor(question)) {
             return Probes.STORY;
         }
-        return switch (Bar.of(question.round(), true)) {
-            case PROJECT -> Probes.PROJECT;
-            case BEHAVIORAL -> List.of();
-            default -> Probes.KNOWLEDGE;
-        };
+        Bar bar = Bar.of(question.round(), true);
+        if (bar.equals(Bar.BEHAVIORAL)) {
+            return List.of();
+        }
+        return bar.equals(Bar.PROJECT) ? Probes.PROJECT : Probes.KNOWLEDGE;
     }
 
     /// The interviewer's notes on it, for a reader; may be empty.
@@ -36,7 +36,7 @@ public final class QuestionAnswers {
             text.add("The interviewer wants to hear that the candidate "
                     + Principles.of(question.theme(), content.questions().theme(question)) + ".");
         }
-        if (!Story.isAskedFor(question) && Bar.of(question.round(), true) == Bar.BEHAVIORAL) {
+        if (!Story.isAskedFor(question) && Bar.of(question.round(), true).equals(Bar.BEHAVIORAL)) {
             text.add("This question asks what they think or want, not for a story. So ignore what the bar says about"
                     + " stories. A direct, honest answer with specific reasons is a yes.");
         }

@@ -107,7 +107,7 @@ public record QuestionFinder(InterviewContent content, Journal journal) {
                         pasted.name(),
                         Difficulty.MEDIUM,
                         Question.PASTED,
-                        "Your résumé says, “" + pasted.text() + "” Walk me through that.",
+                        "Walk me through this line of your résumé: “" + pasted.text() + "”",
                         Optional.empty(),
                         CLAIM_FOLLOW_UPS,
                         CLAIM_POINTS);

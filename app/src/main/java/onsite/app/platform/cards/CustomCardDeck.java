@@ -15,8 +15,6 @@ import onsite.app.platform.store.SingleEntryCache;
 import onsite.catalog.Decks;
 import onsite.exercise.Card;
 import onsite.exercise.Deck;
-import onsite.exercise.ExerciseId;
-import onsite.exercise.ExerciseInfo;
 import onsite.exercise.Slug;
 
 /// The cards that the candidate wrote or imported, as decks.
@@ -29,11 +27,6 @@ public final class CustomCardDeck {
     public record CardInDeck(Card card, String deckName) {}
 
     private CustomCardDeck() {}
-
-    /// Whether the candidate wrote or imported this card. Every built-in card has a topic.
-    public static boolean isOwn(ExerciseInfo exercise) {
-        return exercise.id().is(ExerciseId.CARD) && exercise.topics().isEmpty();
-    }
 
     public static boolean isOwn(Card card) {
         return card.topics().equals(TOPICS);

@@ -7,9 +7,11 @@ import onsite.exercise.ExerciseId;
 /// The parts of a running mock round that an exercise's page shows.
 ///
 /// @param round its id
-/// @param head the clock, with Pause and End
+/// @param head the round's whole header
+/// @param controls the clock and its buttons, for a page with a header of its own
 /// @param talk the conversation
-public record RoundPanel(String round, Html head, Html talk) {
+/// @param isLedByModel false if the candidate moves the round on with the page's buttons
+public record RoundPanel(String round, Html head, Html controls, Html talk, boolean isLedByModel) {
     /// Lets exercises show the interviewer without depending on it.
     public interface Source {
         /// Empty unless the round is running, and its interviewer is discussing this exercise.

@@ -190,11 +190,14 @@ public final class ExerciseTypeFeature<E> implements Feature {
 
     @Override
     public Optional<Workspace> workspace(AppContext app, UserContext user, RoundState round, RoundExerciseState item) {
-        if (!item.exercise().is(names.kind())
-                || !loaded.of(app.content()).containsKey(item.exercise().slug())) {
+        if (!item.exercise().is(names.kind())) {
             return Optional.empty();
         }
         Function<Slug, E> find = finder(app);
+        if (type.code().isPresent()
+                && !loaded.of(app.content()).containsKey(item.exercise().slug())) {
+            return Optional.empty();
+        }
         return type.code()
                 .map(task -> new EditorRoutes<>(app, names.kind(), task, find).workspace(user, round, item))
                 .or(() -> type.session(app, find)

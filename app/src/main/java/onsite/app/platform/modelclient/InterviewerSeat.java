@@ -4,7 +4,6 @@ import io.javalin.http.Context;
 import io.javalin.http.HttpStatus;
 import java.time.Duration;
 import java.util.Optional;
-import onsite.app.platform.modelclient.InterviewerTurns.Conversation;
 import onsite.app.platform.text.RecordJson;
 import onsite.app.platform.web.FormParams;
 
@@ -26,7 +25,7 @@ public record InterviewerSeat(ModelAccess access, String subject, String convers
     /// Returns at once.
     ///
     /// @return false if the person has no model that may interview
-    public boolean takeTurn(Conversation room) {
+    public boolean takeTurn(InterviewerTurns.Room room) {
         Optional<LanguageModelClient> model = access.interviewer(subject);
         model.ifPresent(it -> access.models().turns().start(key(), it, room));
         return model.isPresent();

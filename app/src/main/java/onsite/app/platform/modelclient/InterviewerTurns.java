@@ -17,7 +17,7 @@ public final class InterviewerTurns {
     private static final Logger log = LoggerFactory.getLogger(InterviewerTurns.class);
 
     /// One exercise's conversation. Its methods run on another thread, after the request has ended.
-    public interface Conversation {
+    public interface Room {
         /// The round as it is now; empty if this conversation is over.
         Optional<Interviewer> interviewer();
 
@@ -43,13 +43,13 @@ public final class InterviewerTurns {
     private final Map<Key, Turn> running = new HashMap<>();
 
     /// If a turn is running, another follows it, because the model hasn't seen what's new.
-    public synchronized void start(Key key, LanguageModelClient model, Conversation conversation) {
+    public synchronized void start(Key key, LanguageModelClient model, Room room) {
         Turn earlier = running.get(key);
         if (earlier != null) {
             earlier.again = true;
             return;
         }
-        var turn = new Turn(model, conversation);
+        var turn = new Turn(model, room);
         running.put(key, turn);
         Thread.startVirtualThread(() -> {
             do {
@@ -93,14 +93,14 @@ public final class InterviewerTurns {
     /// Its fields are guarded by the enclosing object.
     private final class Turn implements Interviewer.Listener {
         private final LanguageModelClient model;
-        private final Conversation conversation;
+        private final Room room;
         private Progress progress = new Progress(0, 0, "");
         private CompletableFuture<Boolean> change = new CompletableFuture<>();
         private boolean again;
 
-        Turn(LanguageModelClient model, Conversation conversation) {
+        Turn(LanguageModelClient model, Room room) {
             this.model = model;
-            this.conversation = conversation;
+            this.room = room;
         }
 
         void take() {
@@ -113,7 +113,7 @@ public final class InterviewerTurns {
 
         private void tryTurn() {
             try {
-                Optional<Interviewer> interviewer = conversation.interviewer();
+                Optional<Interviewer> interviewer = room.interviewer();
                 if (interviewer.isPresent()) {
                     interviewer.get().takeTurn(model::turn, this);
                 }
@@ -126,7 +126,7 @@ public final class InterviewerTurns {
         }
 
         private void fail(String sentence) {
-            conversation.fail(sentence);
+            room.fail(sentence);
             show("", true);
         }
 
@@ -137,13 +137,13 @@ public final class InterviewerTurns {
 
         @Override
         public void say(String words) {
-            conversation.say(words, model.server().model());
+            room.say(words, model.server().model());
             show("", true);
         }
 
         @Override
         public boolean goesOn() {
-            return conversation.isOpen();
+            return room.isOpen();
         }
 
         void show(String words, boolean hasStored) {

@@ -103,7 +103,7 @@ public record ModelAccess(LanguageModels models, PersonId person) {
     }
 
     /// Why rounds are guided although the person has a model, as a sentence; otherwise empty.
-    public Optional<String> whyBuiltIn() {
+    public Optional<String> whyGuided() {
         return server().flatMap(server -> obstacle(server)
                 .map(reason -> "This is a guided round, because " + server.model() + " " + reason + "."));
     }

@@ -11,7 +11,6 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import onsite.app.platform.cards.CustomCardDeck;
 import onsite.app.platform.store.SingleEntryCache;
 import onsite.coach.loop.InterviewSkillArea;
 import onsite.codebase.assisted.AssistedExercise;
@@ -25,6 +24,9 @@ import onsite.sql.SqlExercise;
 
 /// The registry of all exercises, by type.
 public final class ExerciseRegistry {
+    /// The list of coding problems.
+    public static final String PROBLEMS_PATH = "/problems";
+
     /// The type id of concurrency katas.
     public static final String KATA = "kata";
 
@@ -116,9 +118,14 @@ public final class ExerciseRegistry {
                         .noneMatch(id::is);
     }
 
+    /// Whether the candidate wrote or imported this card. Every built-in card has a topic.
+    public static boolean isOwnCard(ExerciseInfo exercise) {
+        return exercise.id().is(ExerciseId.CARD) && exercise.topics().isEmpty();
+    }
+
     /// Whether the user added the exercise.
     public static boolean isOwn(ExerciseInfo exercise) {
-        return ADDED.contains(exercise.id().kind()) || isPasted(exercise.id()) || CustomCardDeck.isOwn(exercise);
+        return ADDED.contains(exercise.id().kind()) || isPasted(exercise.id()) || isOwnCard(exercise);
     }
 
     /// Whether it's a question that the user brought.
@@ -131,7 +138,7 @@ public final class ExerciseRegistry {
         return cached(
                 "without own cards",
                 _ -> new ExerciseRegistry(types.stream()
-                        .map(type -> type.filter(each -> !CustomCardDeck.isOwn(each)))
+                        .map(type -> type.filter(each -> !isOwnCard(each)))
                         .toList()));
     }
 
@@ -256,7 +263,7 @@ public final class ExerciseRegistry {
 
     /// The path prefix of an exercise type's pages.
     public static String path(String kind) {
-        return kind.equals(ExerciseId.PROBLEM) ? ProblemQuery.PATH : "/" + kind;
+        return kind.equals(ExerciseId.PROBLEM) ? PROBLEMS_PATH : "/" + kind;
     }
 
     /// The URL of an exercise's page.

@@ -32,7 +32,7 @@ public record PracticeMenuPlacement(
     public static final PracticeMenuPlacement CODING = of(
             "Coding",
             10,
-            ProblemQuery.PATH,
+            ExerciseRegistry.PROBLEMS_PATH,
             "Solve algorithm problems in Java, Python, Go, C++, JavaScript or TypeScript.");
     public static final PracticeMenuPlacement PRACTICAL = of(
                     "Practical coding",

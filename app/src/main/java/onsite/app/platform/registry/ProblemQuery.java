@@ -27,7 +27,7 @@ public record ProblemQuery(
         Optional<String> company,
         Optional<String> list,
         Optional<String> roadmap) {
-    public static final String PATH = "/problems";
+    public static final String PATH = ExerciseRegistry.PROBLEMS_PATH;
     public static final String RANDOM = "/random";
 
     /// The candidate's progress on a problem, in increasing order.

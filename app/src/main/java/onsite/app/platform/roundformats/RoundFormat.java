@@ -2,40 +2,62 @@ package onsite.app.platform.roundformats;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import onsite.app.platform.context.Workspace;
+import onsite.app.platform.rounds.Measure;
+import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundPlan;
 import onsite.app.platform.rounds.RoundRule;
+import onsite.app.platform.rounds.RoundState;
+import onsite.catalog.interview.Bar;
+import onsite.debrief.Tool;
+import onsite.exercise.ExerciseId;
 import onsite.exercise.ExerciseInfo;
 import onsite.exercise.interview.Round;
 import onsite.exercise.interview.RoundType;
 
-/// One format of mock round, such as a bug squash.
+/// A kind of mock round, such as a bug squash. It's only a description: the runner holds every round the same way.
 ///
-/// @param id the `type` that starts it, in a form or over MCP
-/// @param kind of its exercises. A loop gives every exercise of this kind the same room, rule and script
+/// @param id the `type` that starts it, in a form or over MCP. Rounds store it, so never change it
+/// @param exerciseKind the prefix of its exercises' ids, such as `question`
 /// @param countsAs for readiness and the hiring decision
 /// @param menu empty if the Mock page doesn't list it
+/// @param bar names its interviewer's brief and its bar, which are content files
+/// @param room where the candidate works
+/// @param script the prepared facts, hints and follow-ups of each exercise. A question needs none
+/// @param tools its own, for the interviewer while the round runs, and for the coach afterward
+/// @param rule finds its facts and its ceiling
 /// @param overMcp whether an assistant can start it
 public record RoundFormat(
         String id,
-        String kind,
+        String exerciseKind,
         RoundType countsAs,
         RoundLength length,
         Optional<MenuEntry> menu,
         ExerciseDraw draw,
+        Bar bar,
         Room room,
-        RoundRule rule,
         Optional<InterviewScript> script,
+        Function<Sitting, List<Tool>> tools,
+        Measure rule,
         boolean overMcp) {
+    /// One exercise of a round, as a tool sees it.
+    ///
+    /// @param workspace empty for a coding problem or a question
+    public record Sitting(RoundState round, RoundExerciseState item, Optional<Workspace> workspace) {}
+
     /// @param position lower ones come first
     public record MenuEntry(int position, String label) {}
 
-    /// Starts with any exercise of this kind, on the round's page, scored by its verdicts.
-    public static Builder builder(String id, String kind, RoundType countsAs, RoundLength length) {
-        return new Builder(id, kind, countsAs, length);
+    /// Starts with any exercise of this kind, on the round's page, with the usual bar of its type, and measured by its
+    /// verdicts.
+    public static Builder builder(String id, String exerciseKind, RoundType countsAs, RoundLength length) {
+        return new Builder(id, exerciseKind, countsAs, length);
     }
 
     public RoundFormat withScript(InterviewScript other) {
-        return new RoundFormat(id, kind, countsAs, length, menu, draw, room, rule, Optional.of(other), overMcp);
+        return new RoundFormat(
+                id, exerciseKind, countsAs, length, menu, draw, bar, room, Optional.of(other), tools, rule, overMcp);
     }
 
     /// The last of an interview's rounds that this format can stand in for.
@@ -66,21 +88,24 @@ public record RoundFormat(
 
     public static final class Builder {
         private final String id;
-        private final String kind;
+        private final String exerciseKind;
         private final RoundType countsAs;
         private final RoundLength length;
         private Optional<MenuEntry> menu = Optional.empty();
         private ExerciseDraw draw = new ExerciseDraw.OfKind(_ -> true);
         private Room room = new Room.RoundPage();
-        private RoundRule rule = RoundRule.VERDICTS;
+        private Bar bar;
+        private Function<Sitting, List<Tool>> tools = _ -> List.of();
+        private Measure rule = RoundRule.VERDICTS;
         private Optional<InterviewScript> script = Optional.empty();
         private boolean overMcp;
 
-        private Builder(String id, String kind, RoundType countsAs, RoundLength length) {
+        private Builder(String id, String exerciseKind, RoundType countsAs, RoundLength length) {
             this.id = id;
-            this.kind = kind;
+            this.exerciseKind = exerciseKind;
             this.countsAs = countsAs;
             this.length = length;
+            this.bar = Bar.of(countsAs, exerciseKind.equals(ExerciseId.QUESTION));
         }
 
         public Builder menu(int position, String label) {
@@ -98,7 +123,17 @@ public record RoundFormat(
             return this;
         }
 
-        public Builder rule(RoundRule rule) {
+        public Builder bar(Bar bar) {
+            this.bar = bar;
+            return this;
+        }
+
+        public Builder tools(Function<Sitting, List<Tool>> tools) {
+            this.tools = tools;
+            return this;
+        }
+
+        public Builder rule(Measure rule) {
             this.rule = rule;
             return this;
         }
@@ -114,7 +149,8 @@ public record RoundFormat(
         }
 
         public RoundFormat build() {
-            return new RoundFormat(id, kind, countsAs, length, menu, draw, room, rule, script, overMcp);
+            return new RoundFormat(
+                    id, exerciseKind, countsAs, length, menu, draw, bar, room, script, tools, rule, overMcp);
         }
     }
 }

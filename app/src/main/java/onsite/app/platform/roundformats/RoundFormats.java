@@ -6,8 +6,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import onsite.app.platform.rounds.Measure;
 import onsite.app.platform.rounds.RoundPlan;
 import onsite.app.platform.rounds.RoundRule;
+import onsite.catalog.interview.Bar;
+import onsite.debrief.Tool;
+import onsite.exercise.ExerciseId;
 import onsite.exercise.interview.Round;
 
 /// Every registered [RoundFormat].
@@ -54,7 +58,19 @@ public record RoundFormats(List<RoundFormat> all) {
         return of(item).map(RoundFormat::room).orElseGet(Room.RoundPage::new);
     }
 
-    public RoundRule rule(RoundPlan.Item item) {
+    public Bar bar(RoundPlan.Item item) {
+        return of(item).filter(format -> format.countsAs() == item.type())
+                .map(RoundFormat::bar)
+                .orElseGet(() -> Bar.of(item.type(), item.exercise().is(ExerciseId.QUESTION)));
+    }
+
+    public List<Tool> tools(RoundFormat.Sitting sitting) {
+        return of(sitting.item().plan())
+                .map(format -> format.tools().apply(sitting))
+                .orElse(List.of());
+    }
+
+    public Measure rule(RoundPlan.Item item) {
         return of(item).map(RoundFormat::rule).orElse(RoundRule.VERDICTS);
     }
 
@@ -62,15 +78,18 @@ public record RoundFormats(List<RoundFormat> all) {
         return of(item).flatMap(RoundFormat::script);
     }
 
-    /// The format of the exercise's kind; among several, the one of the item's type. A loop can also ask for an
-    /// exercise that has none.
+    /// Among those for the item's exercise, the one that was started, or else the first of its type. A loop can also
+    /// ask for an exercise that has none.
     private Optional<RoundFormat> of(RoundPlan.Item item) {
         List<RoundFormat> ofKind = all.stream()
-                .filter(format -> item.exercise().is(format.kind()) && format.isAssessment() == item.assessed())
+                .filter(format -> item.exercise().is(format.exerciseKind()) && format.isAssessment() == item.assessed())
                 .toList();
-        return ofKind.stream()
-                .filter(format -> format.countsAs() == item.type())
-                .findFirst()
+        return item.kind()
+                .flatMap(this::named)
+                .filter(ofKind::contains)
+                .or(() -> ofKind.stream()
+                        .filter(format -> format.countsAs() == item.type())
+                        .findFirst())
                 .or(() -> ofKind.stream().findFirst());
     }
 }

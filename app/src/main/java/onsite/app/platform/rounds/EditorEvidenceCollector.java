@@ -12,7 +12,8 @@ import onsite.exercise.Verdict;
 /// Collects the evidence for an exercise that's solved in the shared editor: its verdicts, or its timed stages.
 record EditorEvidenceCollector(RoundSubmissions submissions, RoundTimeline timeline) {
     /// Empty without a verdict.
-    Optional<EditorMeasurement> verdicts(RoundState round, RoundExerciseState item, RoundRule rule, boolean early) {
+    Optional<EditorMeasurement> verdicts(
+            RoundState round, RoundExerciseState item, boolean hintsReveal, boolean early) {
         List<StoredSubmission> all = submissions.judged(round, item);
         if (all.isEmpty()) {
             return Optional.empty();
@@ -27,13 +28,7 @@ record EditorEvidenceCollector(RoundSubmissions submissions, RoundTimeline timel
                 .map(each -> each.judgement().orElseThrow().verdict())
                 .toList();
         String last = all.getLast().judgement().orElseThrow().label();
-        return Optional.of(new EditorMeasurement(
-                rule == RoundRule.VERDICTS_WITH_REVEALING_HINTS,
-                round.plan().minutes(),
-                early,
-                verdicts,
-                last,
-                solved));
+        return Optional.of(new EditorMeasurement(hintsReveal, round.plan().minutes(), early, verdicts, last, solved));
     }
 
     private EditorMeasurement.Solved solved(RoundState round, RoundExerciseState item, Instant at) {
@@ -67,9 +62,11 @@ record EditorEvidenceCollector(RoundSubmissions submissions, RoundTimeline timel
     }
 
     Measurement points(RoundState round, RoundExerciseState item, TimedStagesAttempt attempt, boolean early) {
+        // Help with a stage counts even if it led to no submission.
         Instant until = attempt.passed(attempt.numbers().getLast())
-                .orElse(attempt.submissions().getLast())
-                .at();
+                .map(StoredSubmission::at)
+                .or(round::endedAt)
+                .orElse(Instant.MAX);
         boolean readSolution = timeline.hadReadSolution(round, item, until);
         return attempt.score(early, timeline.countHelp(round, item, until), readSolution)
                 .measurement();

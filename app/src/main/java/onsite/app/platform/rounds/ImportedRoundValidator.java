@@ -33,7 +33,7 @@ public final class ImportedRoundValidator {
                 InterviewLoopState.of(List.of(event)).isPresent()
                         ? first(event)
                         : Optional.of("the 'body' doesn't describe a loop of rounds");
-            case MockEvent.Link _ -> first(event);
+
             default ->
                 event.seq() > 0
                         ? Optional.empty()

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import onsite.app.platform.store.SessionId;
 import onsite.coach.mock.MockLoop;
 import onsite.coach.mock.MockLoop.LoopRound;
 import onsite.coach.mock.MockLoop.RoundExercise;
@@ -20,9 +19,7 @@ import onsite.exercise.interview.RoundType;
 /// A generated loop, stored in full as its first event, so that it stays the same when the content changes.
 ///
 /// @param name of the company
-/// @param link to the interviewer's page
-public record InterviewLoopPlan(
-        Slug company, Level level, long seed, List<StoredRound> rounds, String name, SessionId link)
+public record InterviewLoopPlan(Slug company, Level level, long seed, List<StoredRound> rounds, String name)
         implements MockEvent {
 
     /// @param talkMinutes the part of `minutes` that doesn't go to exercises
@@ -93,9 +90,9 @@ public record InterviewLoopPlan(
         }
     }
 
-    public static InterviewLoopPlan of(MockLoop loop, String name, SessionId link) {
+    public static InterviewLoopPlan of(MockLoop loop, String name) {
         List<StoredRound> rounds = loop.rounds().stream().map(StoredRound::of).toList();
-        return new InterviewLoopPlan(loop.company(), loop.level(), loop.seed(), rounds, name, link);
+        return new InterviewLoopPlan(loop.company(), loop.level(), loop.seed(), rounds, name);
     }
 
     /// @return empty if the stored values describe no loop

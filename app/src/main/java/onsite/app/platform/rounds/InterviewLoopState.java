@@ -13,7 +13,6 @@ import onsite.coach.mock.MockLoop;
 /// The state of a loop, rebuilt from its events.
 ///
 /// @param company its name when the loop was generated
-/// @param link to the interviewer's page
 /// @param rounds the session of each round that has started, by round number; the latest session if the round was
 ///     repeated
 /// @param replaced the earlier attempts at all rounds, oldest first
@@ -21,7 +20,7 @@ public record InterviewLoopState(
         SessionId id,
         MockLoop loop,
         String company,
-        SessionId link,
+
         Map<Integer, SessionId> rounds,
         List<SessionId> replaced,
         Instant startedAt) {
@@ -55,7 +54,7 @@ public record InterviewLoopState(
                     }
                 });
         Event first = events.getFirst();
-        return new InterviewLoopState(first.session(), loop, plan.name(), plan.link(), rounds, replaced, first.at());
+        return new InterviewLoopState(first.session(), loop, plan.name(), rounds, replaced, first.at());
     }
 
     /// Such as `DoorDash phone screen`, or `Meta` for a loop with several phases.

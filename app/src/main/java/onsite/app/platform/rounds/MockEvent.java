@@ -10,9 +10,7 @@ import onsite.interviewer.Intent;
 
 /// An event of a mock round or loop. The names of the records and their components are part of the data format.
 public sealed interface MockEvent
-        permits RoundPlan, InterviewLoopPlan, MockEvent.Link, MockEvent.Begun, MockEvent.OfRound, MockEvent.OfItem {
-    /// An interviewer's link, which is a session of its own.
-    record Link(SessionId loop) implements MockEvent {}
+        permits RoundPlan, InterviewLoopPlan, MockEvent.Begun, MockEvent.OfRound, MockEvent.OfItem {
 
     /// A round of a loop began.
     ///

@@ -3,7 +3,6 @@ package onsite.app.platform.rounds;
 import java.time.Clock;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import onsite.app.platform.store.SessionId;
 import onsite.exercise.ExerciseId;
@@ -12,14 +11,10 @@ import onsite.exercise.ExerciseId;
 /// the round's evidence.
 ///
 /// @param begin starts a round
-/// @param changed notifies a round's viewers
 /// @param firstSight of the same person's rounds
 public record MockRoundLinker(
-        MockEventLog log,
-        Clock clock,
-        Function<RoundPlan, SessionId> begin,
-        Consumer<RoundState> changed,
-        FirstSight firstSight) {
+        MockEventLog log, Clock clock, Function<RoundPlan, SessionId> begin, FirstSight firstSight) {
+
     public RoundResults results() {
         return firstSight.results();
     }
@@ -36,7 +31,7 @@ public record MockRoundLinker(
         SessionId id = sender.map(RoundState::id).orElseGet(() -> begin.apply(alone));
         int item = sender.flatMap(state -> waiting(state, exercise.exercise())).orElse(0);
         add(id, new MockEvent.Opened(item, address));
-        sender.ifPresent(changed);
+
         return id;
     }
 
@@ -64,7 +59,6 @@ public record MockRoundLinker(
         boolean last = item + 1 == round.items().size();
         add(round.id(), last ? new MockEvent.Ended(OptionalInt.of(item)) : new MockEvent.Moved(item + 1));
         find(round.id().text()).ifPresent(results()::keep);
-        changed.accept(round);
     }
 
     /// The URL of the debrief's button while the candidate is in the middle of a round or a loop.
@@ -78,11 +72,6 @@ public record MockRoundLinker(
     /// Whether the round only tries a moment of another one again.
     public boolean isRetry(String round) {
         return find(round).filter(RoundState::isRetry).isPresent();
-    }
-
-    /// Whether the round has another question after this interview.
-    public boolean hasAnotherQuestion(String round) {
-        return find(round).flatMap(RoundState::following).isPresent();
     }
 
     private Optional<RoundState> find(String round) {

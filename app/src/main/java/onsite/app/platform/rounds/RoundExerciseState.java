@@ -96,6 +96,11 @@ public record RoundExerciseState(
         return exercise().is(ExerciseId.PROBLEM);
     }
 
+    /// Whether the candidate has gone to its own page, and not finished there.
+    public boolean isOpenOnOwnPage() {
+        return !room.isEmpty() && result.isEmpty();
+    }
+
     /// Whether the question with this index has been asked, in any phrasing.
     public boolean hasAsked(int clarification) {
         return asked.stream()

@@ -42,9 +42,15 @@ public record RoundPlan(
 
     /// @param traced whether the candidate can't run their code, and traces their tests by hand
     /// @param assessed whether it's a problem of an online assessment
-    public record Item(RoundType type, ExerciseId exercise, int minutes, boolean traced, boolean assessed) {
+    /// @param kind the id of the kind of round that the candidate started. Empty in a loop
+    public record Item(
+            RoundType type, ExerciseId exercise, int minutes, boolean traced, boolean assessed, Optional<String> kind) {
         public Item(RoundType type, ExerciseId exercise, int minutes) {
             this(type, exercise, minutes, false, false);
+        }
+
+        public Item(RoundType type, ExerciseId exercise, int minutes, boolean traced, boolean assessed) {
+            this(type, exercise, minutes, traced, assessed, Optional.empty());
         }
 
         private static Item of(RoundExercise drawn, Round round) {
@@ -56,7 +62,6 @@ public record RoundPlan(
     }
 
     public RoundPlan {
-
         items = List.copyOf(items);
     }
 
@@ -139,6 +144,13 @@ public record RoundPlan(
     public RoundPlan withoutLoop() {
         return new RoundPlan(
                 Optional.empty(), number, type, name, minutes, items, foreseen, shared, reader, binding, picked);
+    }
+
+    public RoundPlan ofKind(String kind) {
+        List<Item> named = items.stream()
+                .map(it -> new Item(it.type, it.exercise, it.minutes, it.traced, it.assessed, Optional.of(kind)))
+                .toList();
+        return new RoundPlan(loop, number, type, name, minutes, named, foreseen, shared, reader, binding, picked);
     }
 
     public RoundPlan asPicked() {

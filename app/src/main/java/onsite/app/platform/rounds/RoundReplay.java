@@ -88,7 +88,7 @@ final class RoundReplay {
                     items.get(ofItem.item()).take(ofItem, seq);
                 }
             }
-            case RoundPlan _, InterviewLoopPlan _, MockEvent.Link _, MockEvent.Begun _ -> {
+            case RoundPlan _, InterviewLoopPlan _, MockEvent.Begun _ -> {
                 // These don't occur within a round.
             }
         }

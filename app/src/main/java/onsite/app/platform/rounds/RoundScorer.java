@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import onsite.app.platform.pasted.ProblemLookup;
 import onsite.app.platform.store.Journal;
 import onsite.app.platform.store.StoredSubmission;
@@ -26,14 +25,14 @@ import onsite.exercise.Judgement;
 import onsite.exercise.Problem;
 import onsite.exercise.Verdict;
 
-/// Measures one user's rounds: each exercise's [RoundRule] selects the evidence for the rules in `onsite.coach.mock`.
+/// Measures one user's rounds: each exercise's [Measure] selects the evidence for the rules in `onsite.coach.mock`.
 /// Rules may change, so pages ask [RoundResults] for a result. Thread-safe.
 public final class RoundScorer {
 
     private final Journal journal;
     private final ProblemLookup problems;
     private final Function<ExerciseId, Optional<TimedStages>> timing;
-    private final Function<RoundPlan.Item, RoundRule> ruleOf;
+    private final Function<RoundPlan.Item, Measure> measures;
     private final RoundSubmissions submissions;
     private final CodingEvidenceCollector coding;
     private final EditorEvidenceCollector editor;
@@ -45,11 +44,11 @@ public final class RoundScorer {
             ProblemCatalog catalog,
             Function<ExerciseId, List<ExerciseId>> parts,
             Function<ExerciseId, Optional<TimedStages>> timing,
-            Function<RoundPlan.Item, RoundRule> ruleOf) {
+            Function<RoundPlan.Item, Measure> measures) {
         this.journal = journal;
         this.problems = new ProblemLookup(catalog, journal);
         this.timing = timing;
-        this.ruleOf = ruleOf;
+        this.measures = measures;
         this.submissions = new RoundSubmissions(journal, parts);
         var timeline = new RoundTimeline(journal);
         this.coding = new CodingEvidenceCollector(submissions, timeline, problems);
@@ -81,9 +80,8 @@ public final class RoundScorer {
     /// A friend's design round has no simulator.
     List<RoundExerciseState> measurable(RoundState round) {
         return round.gradedItems().stream()
-                .filter(item -> round.plan().shared()
-                        ? item.isProblem()
-                        : !item.exercise().is(ExerciseId.QUESTION))
+                .filter(item ->
+                        round.plan().shared() ? item.isProblem() : measures.apply(item.plan()) != RoundRule.WORDS)
                 .toList();
     }
 
@@ -95,7 +93,7 @@ public final class RoundScorer {
     /// Whether its result comes from running the work, so that it lacks nothing without a reader.
     boolean isJudgedByRunning(RoundState round) {
         return round.gradedItems().stream()
-                .allMatch(item -> ruleOf.apply(item.plan()).isJudgedByRunning());
+                .allMatch(item -> measures.apply(item.plan()).givesGrade());
     }
 
     private SortedMap<Integer, Measurement> measureEach(RoundState round, boolean early) {
@@ -103,7 +101,8 @@ public final class RoundScorer {
         for (RoundExerciseState item : measurable(round)) {
             parts.put(
                     item.index() + 1,
-                    measure(round, item, early)
+                    measures.apply(item.plan())
+                            .of(new Measure.Work(this, round, item, early))
                             .orElseGet(() -> Measurement.unfinished("You didn't submit anything.", early)));
         }
         return parts;
@@ -111,37 +110,29 @@ public final class RoundScorer {
 
     /// Whether the content folder has everything that the round's measurements depend on.
     boolean hasContent(RoundState round) {
-        return round.items().stream().allMatch(item -> switch (ruleOf.apply(item.plan())) {
-            case CODING -> problems.at(item.exercise(), round.startedAt()).isPresent();
-            case STAGES -> timing(item.exercise()).isPresent();
-            case TESTS, REPORTED, VERDICTS, VERDICTS_WITH_REVEALING_HINTS, WORDS -> true;
-        });
+        return round.items().stream()
+                .allMatch(item -> measures.apply(item.plan()).hasContent(new Measure.Work(this, round, item, false)));
     }
 
-    private Optional<Measurement> measure(RoundState round, RoundExerciseState item, boolean early) {
-        RoundRule rule = ruleOf.apply(item.plan());
-        if (rule != RoundRule.REPORTED && submissions.wereAllPrevented(round, item)) {
-            return Optional.of(unmeasurable("The judge couldn't run your code."));
-        }
-        Supplier<Optional<Measurement>> byVerdicts =
-                () -> editor.verdicts(round, item, rule, early).map(EditorMeasurement::measurement);
-        return switch (rule) {
-            case CODING, TESTS ->
-                problems.at(item.exercise(), round.startedAt())
-                        .map(problem -> CodingMeasurement.of(coding.evidence(round, item, problem, early)))
-                        .or(() -> Optional.of(unmeasurable("Onsite no longer has this problem.")));
-            case REPORTED -> reported(item).or(byVerdicts);
-            case STAGES ->
-                stages(round, item)
-                        .map(attempt -> editor.points(round, item, attempt, early))
-                        .or(byVerdicts);
-            case VERDICTS, VERDICTS_WITH_REVEALING_HINTS, WORDS -> byVerdicts.get();
-        };
+    Optional<Problem> problem(Measure.Work work) {
+        return problems.at(work.item().exercise(), work.round().startedAt());
     }
 
-    /// It isn't the candidate's fault, so the round gets no grade.
-    private static Measurement unmeasurable(String reason) {
-        return new Measurement(new Measured(List.of(reason), List.of(), Optional.empty(), Optional.empty()), false);
+    /// Empty if the problem no longer exists.
+    Optional<Measurement> ofProblem(Measure.Work work) {
+        return problem(work)
+                .map(problem ->
+                        CodingMeasurement.of(coding.evidence(work.round(), work.item(), problem, work.early())));
+    }
+
+    Optional<Measurement> byVerdicts(Measure.Work work, boolean hintsReveal) {
+        return editor.verdicts(work.round(), work.item(), hintsReveal, work.early())
+                .map(EditorMeasurement::measurement);
+    }
+
+    Optional<Measurement> byStages(Measure.Work work) {
+        return stages(work.round(), work.item())
+                .map(attempt -> editor.points(work.round(), work.item(), attempt, work.early()));
     }
 
     private AssessmentScore.Work assessed(RoundState round, RoundExerciseState item) {
@@ -164,7 +155,7 @@ public final class RoundScorer {
     }
 
     /// The result of an interview on its own page, whose address ends with its id.
-    private Optional<Measurement> reported(RoundExerciseState item) {
+    Optional<Measurement> reported(RoundExerciseState item) {
         String session = item.room().substring(item.room().lastIndexOf('/') + 1);
         return item.result()
                 .map(result -> journal.results(RoundEntries.SESSION_SCORE).all(session).stream()
@@ -224,7 +215,7 @@ public final class RoundScorer {
     boolean wasNeverEntered(RoundState round) {
         return !round.ended()
                 && round.items().stream()
-                        .allMatch(item -> ruleOf.apply(item.plan()) == RoundRule.REPORTED
+                        .allMatch(item -> measures.apply(item.plan()) == RoundRule.REPORTED
                                 && item.room().isEmpty());
     }
 }

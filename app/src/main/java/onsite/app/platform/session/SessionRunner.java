@@ -86,6 +86,7 @@ public record SessionRunner<V, S extends SessionState>(
                 SubmissionId.of(item.room().substring(item.room().lastIndexOf('/') + 1));
         return user.exercises()
                 .find(item.exercise())
+                .or(() -> type.deleted(user, item.exercise().slug().text()))
                 .flatMap(exercise -> id.flatMap(sessions(user, exercise)::find))
                 .flatMap(type::workspace);
     }

@@ -276,14 +276,6 @@ public final class Store implements AutoCloseable {
                 (row, _) -> new PersonId(row.getLong(1)));
     }
 
-    /// Finds the owner of an interview session or link.
-    public Optional<PersonId> owner(SessionId session) {
-        String query = "select p.n from people p where exists (select 1 from entries e"
-                + " where e.person = p.n and e.kind = ? and e.id = ?) and p.n not in " + Trash.BINS + " limit 1";
-        return value(Long.class, query, LinkedKind.SESSION.word(), session.text())
-                .map(PersonId::new);
-    }
-
     /// Everyone's submissions, for the judge.
     public SubmissionLog submissions() {
         return new SubmissionLog(this);

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import onsite.app.platform.cards.CustomCardDeck;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.Feature;
+import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.registry.ExercisesOfType;
 import onsite.app.platform.registry.PracticeMenuPlacement;
 import onsite.app.platform.store.Journal;
@@ -51,7 +52,7 @@ public final class CardsFeature implements Feature {
     /// @param previous the cards before the last change. A title is slow to render, so theirs are reused
     private static Stream<ExerciseInfo> own(List<Deck> decks, List<ExerciseInfo> previous) {
         Map<String, String> titles = new HashMap<>();
-        previous.stream().filter(CustomCardDeck::isOwn).forEach(card -> titles.put(card.text(), card.name()));
+        previous.stream().filter(ExerciseRegistry::isOwnCard).forEach(card -> titles.put(card.text(), card.name()));
         List<ExerciseInfo> own = new ArrayList<>();
         for (Deck deck : decks) {
             for (Card card : deck.cards()) {

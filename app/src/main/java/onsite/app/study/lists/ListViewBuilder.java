@@ -9,7 +9,6 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import onsite.app.platform.cards.CustomCardDeck;
 import onsite.app.platform.practice.Recommendation;
 import onsite.app.platform.problemlists.FilteredProblemList;
 import onsite.app.platform.registry.ExerciseRegistry;
@@ -120,11 +119,11 @@ record ListViewBuilder(PracticeArea area, ExerciseProgress standings, Map<String
 
     /// If an imported deck has the name of a built-in one, its cards come first.
     private static List<ExerciseInfo> withFewOwnCards(List<ExerciseInfo> exercises) {
-        if (exercises.size() <= OWN_CARDS_MAX || !CustomCardDeck.isOwn(exercises.get(OWN_CARDS_MAX))) {
+        if (exercises.size() <= OWN_CARDS_MAX || !ExerciseRegistry.isOwnCard(exercises.get(OWN_CARDS_MAX))) {
             return exercises;
         }
         List<ExerciseInfo> builtIn = exercises.reversed().stream()
-                .takeWhile(each -> !CustomCardDeck.isOwn(each))
+                .takeWhile(each -> !ExerciseRegistry.isOwnCard(each))
                 .toList()
                 .reversed();
         return Stream.concat(exercises.subList(0, OWN_CARDS_MAX).stream(), builtIn.stream())

@@ -19,7 +19,6 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import onsite.app.platform.cards.CustomCardDeck;
 import onsite.app.platform.lessons.Lesson;
 import onsite.app.platform.lessons.LessonCatalog;
 import onsite.app.platform.practice.LessonProgress;
@@ -264,7 +263,7 @@ public final class StudyPlanService {
         if (variant.isOutline()) { // one card is enough for the planner to reserve time
             exercises()
                     .all(ExerciseId.CARD)
-                    .filter(CustomCardDeck::isOwn)
+                    .filter(ExerciseRegistry::isOwnCard)
                     .findFirst()
                     .ifPresent(plannable::add);
         }

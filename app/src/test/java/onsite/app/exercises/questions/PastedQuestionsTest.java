@@ -183,7 +183,7 @@ class PastedQuestionsTest {
 
         String question = send("/paste", Map.of("line", LINE));
         assertThat(page(question).select(".asked-aloud").text())
-                .isEqualTo("Your résumé says, “" + LINE + "” Walk me through that.");
+                .isEqualTo("Walk me through this line of your résumé: “" + LINE + "”");
         var stored = server.store().journal().entries(PastedQuestion.KIND);
         assertThat(stored.current()).extracting(entry -> entry.body().text()).containsExactly(LINE);
 

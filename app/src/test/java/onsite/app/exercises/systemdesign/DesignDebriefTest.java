@@ -74,7 +74,7 @@ class DesignDebriefTest {
     /// Returns the interviewer's summary of the drawing.
     private Document present(String drawing) throws Exception {
         pages.post(room + "/draw", Map.of("text", drawing));
-        pages.post(room + "/say", Map.of("text", "Each click reads its link from the database."));
+        pages.api().talk(room, "/ask", Map.of("text", "Each click reads its link from the database."));
         return pages.page(pages.post(room + "/go", Map.of("step", "deep-dive", "review", "yes")));
     }
 
@@ -131,7 +131,7 @@ class DesignDebriefTest {
         var replies = new ArrayDeque<>(List.of(ModelLedDesignTest.calling("simulate", """
             {'run': 'peak', 'settings': [{'name': 'machines', 'to': 'links', 'value': 1, 'quote': 'lives on 1 machine of the database'}]}""")));
         model.behave(_ -> replies.isEmpty() ? ChatServer.saying("Look at the database.") : replies.remove());
-        pages.post(room + "/say", Map.of("text", "Each link lives on 1 machine of the database."));
+        api.talk(room, "/ask", Map.of("text", "Each link lives on 1 machine of the database."));
         ModelLedDesignTest.awaitTurn(api, room);
         api.form("/setup/language-model/off", Map.of());
         assertThat(pages.page(room).select("#understanding").text()).contains("Links runs on 1 machine.");

@@ -69,6 +69,12 @@ class DesignPagesTest {
         return response.headers().firstValue("Location").orElseThrow();
     }
 
+    private static String talk(String room, String action, Map<String, String> fields) throws Exception {
+        HttpResponse<String> response = api.talk(room, action, fields);
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(303);
+        return room;
+    }
+
     private static String page(String address) throws Exception {
         return RecordedVersion.readable(api.get(address).body());
     }
@@ -149,7 +155,7 @@ class DesignPagesTest {
         post(room + "/go", Map.of("step", "deep-dive"));
         assertThat(page(room)).contains("Run it").doesNotContain("Question 1 of 6");
         post(room + "/run", Map.of("errors", "0", "latency", "25"));
-        post(room + "/say", Map.of("text", "The other machine takes over."));
+        talk(room, "/ask", Map.of("text", "The other machine takes over."));
         post(room + "/note", Map.of("api", "DELETE /everything"));
         post(room + "/note", Map.of("data", "One Excel sheet"));
         post(room + "/end", Map.of());
@@ -244,7 +250,7 @@ class DesignPagesTest {
 
     /// The conversation from the candidate's message on.
     private static String say(String room, Map<String, String> fields) throws Exception {
-        Document page = Jsoup.parse(api.get(post(room + "/say", fields)).body());
+        Document page = Jsoup.parse(api.get(talk(room, "/ask", fields)).body());
         Element said = page.select("#talk-log > [id^=said-]").getLast();
         return said.text() + " " + said.nextElementSiblings().text();
     }
@@ -264,7 +270,7 @@ class DesignPagesTest {
         assertThat(page(room)).contains("Do links expire?").doesNotContain("lynx");
         say(room, Map.of("text", "I'd use Postgres.", "turn", "Why <b>that</b> one?"));
         assertThat(api.get(room).body()).contains("Interviewer (AI: your assistant)", "Why &lt;b&gt;that");
-        assertThat(api.form(room + "/say", Map.of("text", "Hi", "correct", "1")).statusCode())
+        assertThat(api.talk(room, "/ask", Map.of("text", "Hi", "correct", "1")).statusCode())
                 .isEqualTo(409);
     }
 
@@ -275,11 +281,11 @@ class DesignPagesTest {
         post(room + "/estimate", Map.of("id", "requests", "text", links + " * 101 / 86400 * 2"));
         post(room + "/estimate", Map.of("id", "codes", "text", links + " * 365 * 5"));
         post(room + "/estimate", Map.of("id", "storage", "text", links + " * 500 B * 365 * 5"));
-        post(room + "/hint", Map.of());
+        talk(room, "/hint", Map.of());
         post(room + "/go", Map.of("step", "design"));
-        post(room + "/hint", Map.of());
+        talk(room, "/hint", Map.of());
         post(room + "/draw", Map.of("text", "components: {web: {kind: service}}"));
-        post(room + "/hint", Map.of());
+        talk(room, "/hint", Map.of());
         post(room + "/draw", Map.of("text", SOUND));
         post(room + "/go", Map.of("step", "deep-dive"));
         for (int dive = 0; dive < 4; dive++) {
@@ -287,7 +293,7 @@ class DesignPagesTest {
                 post(room + "/run", Map.of("errors", "0", "latency", "25"));
             }
             if (dive == 0) {
-                post(room + "/hint", Map.of());
+                talk(room, "/hint", Map.of());
             }
             say(room, Map.of("text", "The other machine takes over."));
             post(room + "/next", Map.of());
@@ -314,11 +320,12 @@ class DesignPagesTest {
         String[] answers = {"next to strong ones", "block of numbers", "A design that holds up", "Practice: how"};
         assertThat(page(room)).doesNotContain(answers);
 
+        String round = Jsoup.parse(api.get(room).body()).expectFirst("#talk").attr("data-round");
         post(room + "/end", Map.of());
         assertThat(page(room)).contains(answers);
 
         api.form(room + "/note", Map.of("api", "Copied from the debrief"));
-        api.form(room + "/say", Map.of("text", "Copied from the debrief"));
+        api.form(round + "/ask", Map.of("item", "0", "text", "Copied from the debrief"));
         assertThat(new PastedReadings(api).request(subject(room)))
                 .contains("some tables")
                 .doesNotContain("Copied from");
@@ -388,7 +395,7 @@ class DesignPagesTest {
         post(room + "/edit", Map.of("what", "move", "pin", "yes", "at", "web", "x", "4321", "y", "7"));
         assertThat(api.get(room).body()).contains("Enter what you expect", "translate(4321 7)");
         post(room + "/run", Map.of("errors", "0", "latency", "25"));
-        post(room + "/say", Map.of("text", "The other machine takes over."));
+        talk(room, "/ask", Map.of("text", "The other machine takes over."));
         post(room + "/end", Map.of());
 
         var readings = new PastedReadings(api);

@@ -56,6 +56,12 @@ class GuidedDesignTest {
                 .orElseThrow();
     }
 
+    private Document talk(String action, Map<String, String> fields) throws Exception {
+        HttpResponse<String> response = api.talk(room, action, fields);
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(303);
+        return Jsoup.parse(api.get(room).body());
+    }
+
     private Document post(String action, Map<String, String> fields) throws Exception {
         HttpResponse<String> response = api.form(room + action, fields);
         assertThat(response.statusCode()).as(response.body()).isEqualTo(303);
@@ -63,7 +69,7 @@ class GuidedDesignTest {
     }
 
     private Document say(String text) throws Exception {
-        return post("/say", Map.of("text", text));
+        return talk("/ask", Map.of("text", text));
     }
 
     private static String step(Document page) {
@@ -89,15 +95,15 @@ class GuidedDesignTest {
         for (String message : messages) {
             say(message);
         }
-        Document page = post("/say", Map.of("text", "I'm thinking aloud.", "spoken", "yes"));
-        assertThat(api.form(room + "/observe", Map.of("quiet", "yes")).statusCode())
+        Document page = talk("/ask", Map.of("text", "I'm thinking aloud.", "spoken", "yes"));
+        assertThat(api.talk(room, "/observe", Map.of("quiet", "yes")).statusCode())
                 .isEqualTo(204);
 
         assertThat(page.select("#talk-log .me .prose").eachText()).hasSize(6).containsAll(messages);
         assertThat(page.select("#talk-log > div:not(.me)")).as("the opening").hasSize(1);
         assertThat(page.select("#guided"))
                 .singleElement()
-                .satisfies(it -> assertThat(it.text()).contains("Nobody replies"));
+                .satisfies(it -> assertThat(it.text()).contains("Nobody answers"));
         assertThat(page.select("#sums textarea, #sums output, #confirmed").text())
                 .isBlank();
         assertThat(step(page)).isEqualTo("clarify");
@@ -106,27 +112,27 @@ class GuidedDesignTest {
 
     @Test
     void aPickedQuestionGetsItsFactAndIsNotTheCandidatesOwn() throws Exception {
-        Document page = post("/fact", Map.of("id", "retention"));
+        Document page = talk("/ask", Map.of("question", "retention"));
         assertThat(lastLine(page)).startsWith("You picked “How long do links live?” Links work for five years");
         assertThat(page.select("#confirmed").text()).contains("Links work for 5 years");
-        assertThat(page.select("#talk-log .me, #fact-list [value=retention]")).isEmpty();
-        assertThat(page.select("#fact-list [value=peak]").parents().attr("data-words"))
+        assertThat(page.select("#talk-log .me, #facts li [value=retention]")).isEmpty();
+        assertThat(page.select("#facts li [value=peak]").parents().attr("data-keywords"))
                 .contains("spikes");
-        assertThat(api.form(room + "/fact", Map.of("id", "regions")).statusCode())
+        assertThat(api.talk(room, "/ask", Map.of("question", "regions")).statusCode())
                 .as("only for staff")
-                .isBetween(400, 422);
+                .isEqualTo(404);
     }
 
     @Test
     void probesAndHintsComeInTurnUntilTheyRunOut() throws Exception {
-        assertThat(lastLine(post("/probe", Map.of()))).startsWith("What will you build");
-        assertThat(post("/probe", Map.of()).select("#guide").text()).doesNotContain("Ask me a question");
-        assertThat(go("estimate").select("#guide").text()).contains("Ask me a question");
-        assertThat(lastLine(post("/hint", Map.of()))).startsWith("Start with the requests in one day.");
-        assertThat(lastLine(post("/hint", Map.of("given", "0"))))
+        assertThat(lastLine(talk("/probe", Map.of()))).startsWith("What will you build");
+        assertThat(talk("/probe", Map.of()).select("#clarify").text()).doesNotContain("Ask me a question");
+        assertThat(go("estimate").select("#clarify").text()).contains("Ask me a question");
+        assertThat(lastLine(talk("/hint", Map.of()))).startsWith("Start with the requests in one day.");
+        assertThat(lastLine(talk("/hint", Map.of("given", "0"))))
                 .as("a double click")
                 .startsWith("Start with");
-        assertThat(lastLine(post("/hint", Map.of()))).isEqualTo("There are no more hints for this part.");
+        assertThat(lastLine(talk("/hint", Map.of()))).isEqualTo("There are no more hints for this part.");
     }
 
     @Test

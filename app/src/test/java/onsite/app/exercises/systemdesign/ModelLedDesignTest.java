@@ -18,6 +18,7 @@ import onsite.app.ApiClient;
 import onsite.app.RecordedCandidate.MovedClock;
 import onsite.app.Server;
 import onsite.app.TestContext;
+import onsite.app.interview.room.RoundClient;
 import onsite.app.platform.modelclient.ChatServer;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
@@ -140,6 +141,12 @@ class ModelLedDesignTest {
         return Jsoup.parse(api.get(room).body());
     }
 
+    private Document talk(String action, Map<String, String> fields) throws Exception {
+        HttpResponse<String> response = api.talk(room, action, fields);
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(303);
+        return Jsoup.parse(api.get(room).body());
+    }
+
     private Document post(String action, Map<String, String> fields) throws Exception {
         HttpResponse<String> response = api.form(room + action, fields);
         assertThat(response.statusCode()).as(response.body()).isEqualTo(303);
@@ -148,12 +155,10 @@ class ModelLedDesignTest {
 
     /// Follows the turn as the page does.
     static void awaitTurn(ApiClient api, String room) throws Exception {
-        HttpResponse<String> progress = api.form(room + "/observe", Map.of("seen", "-1"));
-        while (progress.statusCode() == 200) {
-            String version = JSON.readTree(progress.body()).path("version").asText();
-            progress = api.form(room + "/observe", Map.of("seen", version));
-        }
-        assertThat(progress.statusCode()).isEqualTo(204);
+        new RoundClient(
+                        api,
+                        Jsoup.parse(api.get(room).body()).expectFirst("#talk").attr("data-round"))
+                .awaitTurn();
     }
 
     private Document afterTurn() throws Exception {
@@ -162,12 +167,12 @@ class ModelLedDesignTest {
     }
 
     private Document say(String text) throws Exception {
-        post("/say", Map.of("text", text));
+        talk("/ask", Map.of("text", text));
         return afterTurn();
     }
 
     private int observe(Map<String, String> fields) throws Exception {
-        return api.form(room + "/observe", fields).statusCode();
+        return api.talk(room, "/observe", fields).statusCode();
     }
 
     private static List<String> lines(Document page) {
@@ -181,10 +186,11 @@ class ModelLedDesignTest {
 
     @Test
     void aMessageIsShownAtOnceAndTheReplyTakesOneRequest() throws Exception {
-        Document waiting = post("/say", Map.of("text", "How long do links live?"));
+        Document waiting = talk("/ask", Map.of("text", "How long do links live?"));
         assertThat(lines(waiting).getLast()).isEqualTo("How long do links live?");
         assertThat(waiting.select("#talk-log > #arriving:last-child")).hasSize(1);
-        assertThat(waiting.select("#guide *, #stage form, #guided")).isEmpty();
+        assertThat(waiting.select("#facts, form[action$=probe], #stage form, #guided"))
+                .isEmpty();
 
         willSay("Five years.");
         Document answered = afterTurn();
@@ -198,9 +204,9 @@ class ModelLedDesignTest {
 
     @Test
     void aMessageDuringATurnGetsItsOwn() throws Exception {
-        post("/say", Map.of("text", "Is there a peak?"));
+        talk("/ask", Map.of("text", "Is there a peak?"));
         asked.acquire();
-        post("/say", Map.of("text", "And a budget?"));
+        talk("/ask", Map.of("text", "And a budget?"));
         willSay("Twice the average.");
         willSay("Yes, there's one.");
         assertThat(lines(afterTurn()))
@@ -209,8 +215,8 @@ class ModelLedDesignTest {
 
     @Test
     void speechGetsOneTurnOnceTheCandidateIsQuiet() throws Exception {
-        post("/say", Map.of("text", "For the links I would use", "spoken", "yes"));
-        assertThat(post("/say", Map.of("text", "post grass.", "spoken", "yes")).select("#arriving"))
+        talk("/ask", Map.of("text", "For the links I would use", "spoken", "yes"));
+        assertThat(talk("/ask", Map.of("text", "post grass.", "spoken", "yes")).select("#arriving"))
                 .isEmpty();
         willSay("(silent)");
         assertThat(observe(Map.of("quiet", "yes"))).isEqualTo(303);
@@ -220,17 +226,26 @@ class ModelLedDesignTest {
     }
 
     @Test
-    void itSpeaksUpOnceNearTheEndAndOnceWhenTheTimeIsUp() throws Exception {
+    void theClockIsMentionedOnceNearTheEndAndOnceWhenTheTimeIsUp() throws Exception {
         assertThat(observe(Map.of())).isEqualTo(204);
         for (int minutes : List.of(41, 5)) {
             CLOCK.pass(Duration.ofMinutes(minutes));
-            willSay("Mind the time.");
             assertThat(observe(Map.of())).isEqualTo(303);
-            afterTurn();
             assertThat(observe(Map.of())).isEqualTo(204);
         }
-        assertThat(chat.requests()).hasSize(2);
-        assertThat(lastInput()).contains("The time is up.");
+        assertThat(lines(page())).hasSize(3).last().asString().containsIgnoringCase("time");
+        assertThat(chat.requests()).isEmpty();
+    }
+
+    @Test
+    void theModelSpeaksUpOnceAfterALongSilence() throws Exception {
+        CLOCK.pass(Duration.ofMinutes(5));
+        willSay("Where are you stuck?");
+
+        assertThat(observe(Map.of())).isEqualTo(303);
+        assertThat(lines(afterTurn()).getLast()).isEqualTo("Where are you stuck?");
+        assertThat(lastInput()).contains("neither spoken nor typed for 5 minutes");
+        assertThat(observe(Map.of())).isEqualTo(204);
     }
 
     @Test
@@ -239,8 +254,8 @@ class ModelLedDesignTest {
         Document failed = say("First.");
         assertThat(failed.select("#said-1 + .model-failure").text())
                 .endsWith("Until it's back, this is a guided round.");
-        assertThat(failed.select("#guide button, #stage button").eachText())
-                .contains("Give me a hint", "I know enough");
+        assertThat(failed.select("#clarify button, #stage button").eachText())
+                .contains("Ask me a question", "I know enough");
         assertThat(observe(Map.of())).isEqualTo(204);
 
         willSay("I'm back.");
@@ -319,9 +334,9 @@ class ModelLedDesignTest {
 
     @Test
     void setupsModelKeepsOutWhileAnAppHoldsTheInterview() throws Exception {
-        post("/say", Map.of("text", "Is there a peak?", "turn", ""));
-        post("/say", Map.of("text", "", "turn", "Twice the average."));
-        Document page = post("/say", Map.of("text", "Thanks."));
+        talk("/ask", Map.of("text", "Is there a peak?", "turn", ""));
+        talk("/ask", Map.of("text", "", "turn", "Twice the average."));
+        Document page = talk("/ask", Map.of("text", "Thanks."));
         assertThat(page.select("#talk-log .by-model").text())
                 .isEqualTo("Interviewer (AI: your assistant) Twice the average.");
         assertThat(observe(Map.of())).isEqualTo(204);

@@ -132,18 +132,27 @@ class PastedDesignsTest {
     }
 
     private void say(String room, String text) throws Exception {
-        press(room, "/say", Map.of("text", text));
+        talk(room, "/ask", Map.of("text", text));
     }
 
     /// @return the answer, without the question before it
     private String lookUp(String room, String fact) throws Exception {
-        return press(room, "/fact", Map.of("id", fact)).split("” ", 2)[1];
+        return talk(room, "/ask", Map.of("question", fact)).split("” ", 2)[1];
     }
 
     /// @return the conversation's last line
     private String press(String room, String action, Map<String, String> fields) throws Exception {
         clock.pass(Duration.ofMinutes(1));
-        Document page = page(send(room + action, fields));
+        return lastLine(page(send(room + action, fields)));
+    }
+
+    private String talk(String room, String action, Map<String, String> fields) throws Exception {
+        clock.pass(Duration.ofMinutes(1));
+        assertThat(api.talk(room, action, fields).statusCode()).isEqualTo(303);
+        return lastLine(page(room));
+    }
+
+    private static String lastLine(Document page) {
         assertClaimsNoMeasurement(page);
         return page.select("#talk-log .prose").getLast().text();
     }
@@ -195,7 +204,7 @@ class PastedDesignsTest {
         say(room, "40M people times 200 edits a day is about 100,000 a second.");
         press(room, "/go", Map.of("step", "design"));
         send(room + "/draw", Map.of("text", DRAWING));
-        assertThat(press(room, "/hint", Map.of())).startsWith("Follow one write");
+        assertThat(talk(room, "/hint", Map.of())).startsWith("Follow one write");
         assertThat(api.get("/api/v1/briefings/"
                                 + id(page("/mocks")
                                         .expectFirst("a[href^=/interview/session/]")

@@ -208,14 +208,12 @@ final class Belongings {
         things.add(new Thing("/interview/session/{id}/stories", story + "/stories", find(ID, story)));
         String loop = send("/mocks", Map.of("company", "startups", "level", "senior", "seed", "7"));
         own("/mocks/{id}", loop);
-        own(idOn(loop, "/interviewer/"), List.of("/interviewer/{id}"));
-        String round = send(loop + "/rounds/1", Map.of());
-        things.add(new Thing("/interview/session/{id}/live", round + "/live", find(ID, round)));
+        send(loop + "/rounds/1", Map.of());
         String design = send("/design/url-shortener", Map.of("level", "senior"));
         own("/design/{slug}/{id}", design);
         things.add(new Thing("/design/{slug}/{id}/drafts/{field}", design + "/drafts/api", find(ID, design)));
         type(design + "/drafts/api");
-        send(design + "/say", Map.of("text", PRIVATE));
+        owner.talk(design, "/ask", Map.of("text", PRIVATE));
         String pasted = send("/pasted-designs", Map.of("text", PRIVATE));
         own("/pasted-designs/{id}", pasted.replace("/design/", "/pasted-designs/"));
         own("/assisted/{slug}/{id}", send("/assisted/payouts", Map.of()));

@@ -145,7 +145,7 @@ class InterviewContractTest {
         Interview(String name) throws Exception {
             format = FORMATS.named(name).orElseThrow();
             sample = RoundSample.of(name);
-            exercise = new ExerciseId(format.kind(), new Slug(sample.slug()));
+            exercise = new ExerciseId(format.exerciseKind(), new Slug(sample.slug()));
             isProblem = exercise.is(ExerciseId.PROBLEM);
             RoundPlan plan = RoundPlan.single(format.countsAs(), exercise, 60);
             new MockEventLog(server.store().journal()).append(id, plan, Instant.now());

@@ -226,16 +226,20 @@ class StoredConversationTest {
     @Test
     void anUnfinishedDesignKeepsItsLinesAndGoesOnUnderTodaysRules() throws Exception {
         SubmissionId session = SubmissionId.next(Instant.now(), new SecureRandom());
+        SessionId round = SessionId.next(new SecureRandom());
         var rows = new OldRows(journal);
         Stream.of(
-                        Map.of("do", "begin", "design", "url-shortener", "level", "senior"),
+                        Map.of("do", "begin", "design", "url-shortener", "level", "senior", "round", round.text()),
                         Map.of("do", "say", "text", "Peak?", "maybe", "peak", "intent", "ask"),
                         Map.of("do", "go", "step", "estimate"))
                 .forEach(fields -> rows.addFields("design-interview", session.text(), fields, Instant.now()));
         rows.convert(migrations);
         String room = "/design/url-shortener/" + session.text();
+        var log = new MockEventLog(journal);
+        log.append(round, RoundPlan.single(RoundType.DESIGN, ExerciseId.of("design:url-shortener"), 45), Instant.now());
+        log.append(round, new MockEvent.Opened(0, room), Instant.now());
 
-        post(room + "/say", Map.of("text", "3 million a day times 101 over 86,400 is about 3,500 a second."));
+        api.talk(room, "/ask", Map.of("text", "3 million a day times 101 over 86,400 is about 3,500 a second."));
 
         Document page = page(room);
 

@@ -158,10 +158,10 @@ class RetryTest {
     @Test
     void aDesignReopensWithItsDrawingAndEarnsNoRating() throws Exception {
         String room = rounds.post("/design/url-shortener", Map.of());
-        rounds.post(room + "/say", Map.of("text", "What is the budget?"));
+        rounds.api().talk(room, "/ask", Map.of("text", "What is the budget?"));
         rounds.post(room + "/draw", Map.of("text", "components:\n  early: {kind: service, machines: 2}\n"));
         CLOCK.pass(Duration.ofMinutes(20));
-        rounds.post(room + "/say", Map.of("text", "That's my design."));
+        rounds.api().talk(room, "/ask", Map.of("text", "That's my design."));
         rounds.post(room + "/end", Map.of("review", "yes"));
         rounds.post(room + "/end", Map.of());
 

@@ -127,6 +127,11 @@ public record Seat(ApiClient api, String path) {
             return null;
         }
 
+        @Override
+        public void onError(WebSocket from, Throwable error) {
+            var _ = onClose(from, WebSocket.NORMAL_CLOSURE, error.toString());
+        }
+
         /// @param json with single quotes
         Line send(String json) {
             sendText(json.replace('\'', '"'));

@@ -4,6 +4,7 @@ import static onsite.app.ApiClient.assertProblem;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletionException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -27,6 +29,7 @@ import onsite.app.TestGroup;
 import onsite.app.platform.command.CommandContext;
 import onsite.app.platform.drawing.DesignCanvas;
 import onsite.app.platform.web.Markdown;
+import onsite.app.platform.web.RequestBody;
 import onsite.exercise.InterviewerNotes;
 import onsite.exercise.Slug;
 import org.jsoup.Jsoup;
@@ -113,6 +116,38 @@ class SharedRoundTest {
         assertShutOut(preview, 403);
         Seat elsewhere = host().friend(server.address());
         assertShutOut(new Seat(elsewhere.api(), preview.path()), 403);
+    }
+
+    @Test
+    void onlyOurOwnPagesOpenAWebSocket() throws Exception {
+        Seat host = host("problem", "two-sum");
+        for (String origin : List.of("https://evil.example", "null")) {
+            var elsewhere = new Seat(new ApiClient(server.address(), Map.of("Origin", origin)), host.path());
+            assertThatThrownBy(elsewhere::connect)
+                    .cause()
+                    .isInstanceOfSatisfying(
+                            WebSocketHandshakeException.class,
+                            refusal -> assertThat(refusal.getResponse().statusCode())
+                                    .isEqualTo(403));
+        }
+        try (var line =
+                new Seat(new ApiClient(server.address(), Map.of("Origin", server.address())), host.path()).connect()) {
+            assertThat(line.await("presence")).isNotNull();
+        }
+    }
+
+    @Test
+    void aHugeMessageClosesTheWebSocket() throws Exception {
+        Seat host = host("problem", "two-sum");
+        try (var line = host.connect()) {
+            try {
+                line.send("x".repeat(RequestBody.BYTES_MAX + 1)).await("closed");
+            } catch (CompletionException e) {
+                // A client that's still writing may find the connection closed before it reads why.
+                assertThat(e).hasCauseInstanceOf(IOException.class);
+            }
+        }
+        assertThat(host.get().statusCode()).isEqualTo(200);
     }
 
     @Test

@@ -2,7 +2,6 @@ package onsite.app.interview.loops;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -138,22 +137,5 @@ class LoopDecisionPageTest {
         assertThat(graders(page)).containsOnly("");
         assertThat(page.select("#caveats li").eachText())
                 .containsExactly("In round 2, only the code was graded. Nobody checked your explanation.");
-    }
-
-    @Test
-    void theInterviewersPageOnlyShowsAHintOnceItCounts() throws Exception {
-        String loop = loop();
-        var round = new RoundClient(api, rounds.post(loop + "/rounds/1", Map.of()));
-        String link = URI.create(rounds.page(loop).select("#link").text()).getPath();
-        Document before = rounds.page(link);
-
-        rounds.submit(before.expectFirst("form[action$=/hint]"), Map.of());
-
-        String hint = round.select("#hint-0 .prose").text();
-        assertThat(hint).isNotBlank();
-        assertThat(before.text()).doesNotContain(hint);
-        assertThat(before.expectFirst(".script").text()).doesNotContain("Signs of a good interview");
-        assertThat(rounds.page(link).text()).contains(hint);
-        assertThat(rounds.page(link).select(".script .state.solved").eachText()).containsExactly("given");
     }
 }

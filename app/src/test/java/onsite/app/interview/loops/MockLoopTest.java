@@ -5,26 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.net.http.WebSocket;
-import java.net.http.WebSocketHandshakeException;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import onsite.app.ApiClient;
@@ -42,12 +34,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Interview mode and mock loops over real HTTP and WebSockets.
+/// Interview mode and mock loops over real HTTP .
 @Tag("slow")
 @Timeout(240)
 class MockLoopTest {
     private static final String NOBODY = "0".repeat(26);
-    private static final Pattern LINK = Pattern.compile("/interviewer/([0-9a-z]{26})");
     private static final HttpClient CLIENT = HttpClient.newHttpClient();
 
     @TempDir
@@ -105,71 +96,6 @@ class MockLoopTest {
                 .put("item", 0)
                 .put("language", "python")
                 .put("source", source);
-    }
-
-    /// Hears what a server says.
-    private static final class Ear implements WebSocket.Listener {
-        private final LinkedBlockingQueue<String> heard = new LinkedBlockingQueue<>();
-        private final CompletableFuture<Integer> closed = new CompletableFuture<>();
-        private final StringBuilder part = new StringBuilder();
-
-        @Override
-        public CompletionStage<?> onText(WebSocket socket, CharSequence data, boolean last) {
-            part.append(data);
-            if (last) {
-                heard.add(part.toString());
-                part.setLength(0);
-            }
-            socket.request(1);
-            return CompletableFuture.completedFuture(null);
-        }
-
-        @Override
-        public CompletionStage<?> onClose(WebSocket socket, int status, String reason) {
-            closed.complete(status);
-            return CompletableFuture.completedFuture(null);
-        }
-
-        @Override
-        public void onError(WebSocket socket, Throwable error) {
-            closed.completeExceptionally(error);
-        }
-
-        private String until(String wanted) throws InterruptedException {
-            for (String text = next(); ; text = next()) {
-                if (text.contains(wanted)) {
-                    return text;
-                }
-            }
-        }
-
-        private String next() throws InterruptedException {
-            String text = heard.poll(60, TimeUnit.SECONDS);
-            assertThat(text).as("nothing more is said").isNotNull();
-            return text;
-        }
-    }
-
-    private static WebSocket open(String path, String origin, Ear ear) throws Exception {
-        return CLIENT.newWebSocketBuilder()
-                .header("Origin", origin)
-                .buildAsync(URI.create(server.address().replace("http", "ws") + path), ear)
-                .get(60, TimeUnit.SECONDS);
-    }
-
-    private static int refused(String path, String origin) {
-        ExecutionException e = (ExecutionException)
-                org.assertj.core.api.Assertions.catchThrowable(() -> open(path, origin, new Ear()));
-        assertThat(e).hasCauseInstanceOf(WebSocketHandshakeException.class);
-        return e.getCause() instanceof WebSocketHandshakeException refusal
-                ? refusal.getResponse().statusCode()
-                : 0;
-    }
-
-    private static String link(String loop) throws Exception {
-        var matcher = LINK.matcher(get(loop).body());
-        assertThat(matcher.find()).isTrue();
-        return "/interviewer/" + matcher.group(1);
     }
 
     private static Elements select(String address, String selector) throws Exception {
@@ -242,21 +168,13 @@ class MockLoopTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"/mocks/", "/interview/session/", "/interviewer/"})
+    @ValueSource(strings = {"/mocks/", "/interview/session/"})
     void aWrongTokenLeadsNowhere(String path) throws Exception {
         for (String token : new String[] {NOBODY, "x", "..%2f..", "A".repeat(26)}) {
             var answer = get(path + token);
             assertThat(answer.statusCode()).as(path + token).isIn(400, 404);
         }
         assertThat(get(path + NOBODY).statusCode()).isEqualTo(404);
-    }
-
-    @Test
-    void theCandidatesAddressIsNotTheInterviewers() throws Exception {
-        String loop = loop("meta");
-        String link = link(loop);
-        assertThat(get(link.replace("/interviewer/", "/mocks/")).statusCode()).isEqualTo(404);
-        assertThat(get(loop.replace("/mocks/", "/interviewer/")).statusCode()).isEqualTo(404);
     }
 
     @ParameterizedTest
@@ -356,97 +274,6 @@ class MockLoopTest {
         form(session + "/end", Map.of());
         assertThat(select(session, "#standing").text()).isEqualTo("This round gets no grade.");
         assertThat(select(session, "#outcome").text()).isEqualTo("You didn't submit any code.");
-    }
-
-    @Test
-    void theInterviewerHearsWhatIsTypedAndIsToldOfTheNewestTextOnReturn() throws Exception {
-        String loop = loop("meta");
-        String link = link(loop);
-        String session = began(form(loop + "/rounds/1", Map.of()));
-        var candidate = new Ear();
-        var interviewer = new Ear();
-        WebSocket typing = open(session + "/live", server.address(), candidate);
-        WebSocket looking = open(link + "/live", server.address(), interviewer);
-        candidate.until("\"there\":true");
-        var script = get(link);
-        assertThat(script.statusCode()).as(script.body()).isEqualTo(200);
-        assertThat(script.body()).contains("Round 1", "If the candidate asks", "Give hint 1");
-        String secret = session.substring(session.lastIndexOf('/') + 1);
-        assertThat(script.body()).doesNotContain(secret).doesNotContain(loop.substring(loop.lastIndexOf('/') + 1));
-        assertThat(get(session).body()).doesNotContain(link.substring(link.lastIndexOf('/') + 1));
-
-        String said = "{\"type\":\"code\",\"item\":0,\"language\":\"python\",\"text\":\"x = 'ü'\"}";
-        typing.sendText(said, true).get(10, TimeUnit.SECONDS);
-        assertThat(interviewer.until("\"code\"")).contains("x = 'ü'", "python").doesNotContain(secret);
-
-        looking.sendClose(1000, "").get(10, TimeUnit.SECONDS);
-        candidate.until("\"there\":false");
-        var again = new Ear();
-        open(link + "/live", server.address(), again);
-        assertThat(again.until("\"code\"")).contains("x = 'ü'");
-        candidate.until("\"there\":true");
-
-        form(link + "/hint", Map.of("round", "1", "item", "0", "hint", "0"));
-        candidate.until("changed");
-        assertThat(select(session, "#hint-0")).isNotEmpty();
-        form(link + "/say", Map.of("round", "1", "item", "0", "text", "Take <b>your</b> time"));
-        candidate.until("changed");
-        assertThat(get(session).body()).contains("Take &lt;b&gt;your&lt;/b&gt; time");
-    }
-
-    @Test
-    void theInterviewerSeesWhatWasSavedEvenIfTheCandidatesLineIsBroken() throws Exception {
-        String loop = loop("meta");
-        String session = began(form(loop + "/rounds/1", Map.of()));
-        form(session + "/approach", Map.of("item", "0", "text", "a map", "time", "n", "space", "n"));
-        var interviewer = new Ear();
-        open(link(loop) + "/live", server.address(), interviewer);
-        interviewer.until("\"there\":false");
-
-        json(session + "/code", "PUT", code("saved = True"));
-
-        assertThat(interviewer.until("\"code\"")).contains("saved = True");
-    }
-
-    @Test
-    void aWebSocketIsOpenedByOurOwnPagesOnlyAndOnlyWhereThereIsASession() throws Exception {
-        String loop = loop("meta");
-        String link = link(loop);
-        assertThat(refused(link + "/live", "https://evil.example")).isEqualTo(403);
-        assertThat(refused(link + "/live", "null")).isEqualTo(403);
-        assertThat(refused("/interviewer/" + NOBODY + "/live", server.address()))
-                .isEqualTo(404);
-        assertThat(refused("/interview/session/" + NOBODY + "/live", server.address()))
-                .isEqualTo(404);
-        // A single interview has no interviewer.
-        assertThat(refused(interview("two-sum") + "/live", server.address())).isEqualTo(404);
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"not JSON", "{}", "{\"item\":0,\"language\":\"cobol\",\"text\":\"\"}", "[1]"})
-    void whatIsNoCodeClosesTheLine(String message) throws Exception {
-        String session = began(form(loop("meta") + "/rounds/1", Map.of()));
-        var ear = new Ear();
-        var _ = open(session + "/live", server.address(), ear).sendText(message, true);
-        assertThat(ear.closed.get(60, TimeUnit.SECONDS)).isEqualTo(1008);
-    }
-
-    @ParameterizedTest
-    @ValueSource(ints = {300_000, 5_000_000})
-    void aHugeMessageClosesTheLine(int length) throws Exception {
-        String session = began(form(loop("meta") + "/rounds/1", Map.of()));
-        var ear = new Ear();
-        WebSocket socket = open(session + "/live", server.address(), ear);
-        String text = "x".repeat(length);
-        var _ = socket.sendText("{\"item\":0,\"language\":\"java\",\"text\":\"" + text + "\"}", true);
-        try {
-            assertThat(ear.closed.get(60, TimeUnit.SECONDS)).isEqualTo(1009);
-        } catch (ExecutionException e) {
-            // A client that is still writing may find the line closed before it reads why.
-            assertThat(e).hasCauseInstanceOf(IOException.class);
-            assertThat(length).isGreaterThan(1_000_000);
-        }
-        assertThat(get("/mocks").statusCode()).isEqualTo(200);
     }
 
     @Test

@@ -194,7 +194,7 @@ class McpFormatsTest {
         Interview(String name) throws Exception {
             format = FORMATS.named(name).orElseThrow();
             sample = RoundSample.of(name);
-            exercise = new ExerciseId(format.kind(), new Slug(sample.slug()));
+            exercise = new ExerciseId(format.exerciseKind(), new Slug(sample.slug()));
             RoundPlan plan = RoundPlan.single(format.countsAs(), exercise, 60);
             new MockEventLog(server.store().journal()).append(id, plan, Instant.now());
             room = format.room() instanceof Room.OwnPage

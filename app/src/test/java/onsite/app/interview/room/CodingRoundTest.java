@@ -180,7 +180,7 @@ class CodingRoundTest {
         assertThat(latest(round)).contains("You expected [0, 1] for your test. Are you sure?");
         test(round, "nums = [4, 9, 1], target = 10", "[1, 2]"); // as the run showed
         send(round, "submit", WRONG);
-        assertThat(latest(round)).contains("That's not right yet.");
+        assertThat(latest(round)).contains("Your submission isn't right yet.");
 
         assertThat(debrief(round)).contains("Your code wasn't accepted.", "counts as a no, for the code alone");
         assertThat(select(round, "[aria-label=Yours]")).isNotEmpty();
@@ -270,10 +270,15 @@ class CodingRoundTest {
 
         assertThat(debrief(round)).contains("This round gets no grade.");
 
-        String link = page(loop).replaceAll("(?s).*(/interviewer/\\w+).*", "$1");
-        began(api.form(link + "/grade", Map.of("round", "5", "grade", "yes")));
-        String why = "The grade is saved, but it doesn't count";
-        assertThat(select(link, "#effect").eachText()).anyMatch(effect -> effect.startsWith(why));
+        String friend = round.replace("/interview/session/", "/read/round/") + "/friend";
+        began(api.form(
+                friend,
+                Map.of(
+                        "grade",
+                        "yes",
+                        "version",
+                        select(friend, "[name=version]").val())));
+        assertThat(debrief(round)).contains("This round gets no grade.");
         assertThat(page(loop)).contains("Try again: round 5");
     }
 

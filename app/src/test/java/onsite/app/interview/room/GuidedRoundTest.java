@@ -109,7 +109,7 @@ class GuidedRoundTest {
     void aCodingRoundGoesFromTheFirstQuestionToTheDebrief() throws Exception {
         RoundClient round = twoSum();
         round.pick("Is the array sorted?");
-        assertThat(round.press("check")).isEqualTo("There's nothing to check yet.");
+        assertThat(round.press("check")).isEqualTo("You haven't written anything for this part yet.");
         assertThat(round.status("approach", Map.of("text", " "))).isEqualTo(422);
         round.post("approach", Map.of("text", "One pass with a map.", "time", "fast", "space", "n"));
         assertThat(round.reply()).isEmpty();
@@ -158,8 +158,8 @@ class GuidedRoundTest {
     @MethodSource("formatsWithAScript")
     void whatIsTypedAboutAnyWorkGetsNoReplyAndReachesTheReader(String name) throws Exception {
         RoundFormat format = FORMATS.named(name).orElseThrow();
-        var exercise =
-                new ExerciseId(format.kind(), new Slug(RoundSample.of(name).slug()));
+        var exercise = new ExerciseId(
+                format.exerciseKind(), new Slug(RoundSample.of(name).slug()));
         RoundClient round = begin(format.countsAs(), exercise);
         if (format.room() instanceof Room.OwnPage) {
             String id = round.address().replace("/interview/session/", "");

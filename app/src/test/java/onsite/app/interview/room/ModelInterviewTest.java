@@ -317,7 +317,7 @@ class ModelInterviewTest {
     void aLongSilenceGetsOneTurn() throws Exception {
         RoundClient round = coding("two-sum");
         assertThat(observe(round)).isEqualTo(204);
-        CLOCK.pass(ExerciseInterviewer.QUIET_MAX);
+        CLOCK.pass(RoundRunner.QUIET_MAX);
 
         assertThat(observe(round)).isEqualTo(303);
 

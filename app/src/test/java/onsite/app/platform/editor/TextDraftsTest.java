@@ -98,7 +98,7 @@ class TextDraftsTest {
         assertThat(page(room).select("#api, #data").eachText()).containsExactly("GET /zebra5", "zebra5 (id)");
         assertThat(page(room).select("#board [data-component=zebra5]")).hasSize(1);
 
-        post(room + "/say", Map.of("text", "The service reads through a cache."));
+        api.talk(room, "/ask", Map.of("text", "The service reads through a cache."));
         assertThat(String.join("\n", entries()))
                 .containsSubsequence("zebra5: {kind: cache}", "GET /zebra5", "zebra5 (id)", "reads through a cache")
                 .doesNotContain("zebra4");

@@ -221,8 +221,7 @@ class AnotherKindTest {
                                     context.clock())),
                     Clock.offset(context.clock(), Duration.ofMinutes(-45)),
                     new Random(2),
-                    _ -> OptionalDouble.empty(),
-                    _ -> {});
+                    _ -> OptionalDouble.empty());
             String session = "/interview/session/"
                     + sessions.begin(RoundPlan.of(
                             sessions.begin(loop, company.name()), loop.rounds().getFirst()));

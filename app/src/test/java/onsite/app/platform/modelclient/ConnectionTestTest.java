@@ -87,7 +87,7 @@ class ConnectionTestTest {
                 .isEqualTo("It works for debriefs and the tutor, but tiny didn't call a tool, so it can't interview.");
         assertThat(access.interviewer("")).isEmpty();
         assertThat(access.interviewerName()).isEmpty();
-        assertThat(access.whyBuiltIn()).contains("This is a guided round, because tiny doesn't call tools.");
+        assertThat(access.whyGuided()).contains("This is a guided round, because tiny doesn't call tools.");
         assertThat(access.noteTaker("")).isPresent();
 
         server.behave(_ -> new Response(401, "{}"));

@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -69,7 +68,6 @@ class LoopReadinessTest {
     private PracticeHistory history;
     private InterviewLoopReadiness readiness;
     private MockSessionService sessions;
-    private final List<SessionId> changedLoops = new ArrayList<>();
 
     @BeforeEach
     void open() {
@@ -95,8 +93,7 @@ class LoopReadinessTest {
         var firstSight = new FirstSight(store.journal(), rounds, scores);
         readiness = new InterviewLoopReadiness(
                 store.journal().entries(StoredInterviewTarget.KIND), history, firstSight, ALL, CLOCK);
-        sessions = new MockSessionService(
-                store.journal(), firstSight, CLOCK, new Random(5), readiness::foreseen, changedLoops::add);
+        sessions = new MockSessionService(store.journal(), firstSight, CLOCK, new Random(5), readiness::foreseen);
     }
 
     @AfterEach
@@ -273,22 +270,6 @@ class LoopReadinessTest {
         SessionId round = sessions.ownRooms().enter("", design, "/design/news-feed/1");
 
         assertThat(sessions.round(round).orElseThrow().plan().foreseen()).hasValue(before);
-    }
-
-    @Test
-    void whoeverWatchesALoopIsToldThatItsDesignInterviewEnded() {
-        var design = new RoundPlan.Item(RoundType.DESIGN, ExerciseId.of("design:news-feed"), 45);
-        SessionId loop = SessionId.next(new Random(7));
-        var plan = new RoundPlan(
-                Optional.of(loop), 1, design.type(), "Design", 45, List.of(design), OptionalDouble.empty());
-        String round = sessions.begin(plan).text();
-        sessions.ownRooms().enter(round, design, "/design/news-feed/1");
-        changedLoops.clear();
-
-        var result = new RoundExerciseState.Result(16, Optional.of(Grade.YES), "It held.");
-        sessions.ownRooms().leave(round, "/design/news-feed/1", result);
-
-        assertThat(changedLoops).containsExactly(loop);
     }
 
     @Test

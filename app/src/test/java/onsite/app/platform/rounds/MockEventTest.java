@@ -59,9 +59,7 @@ class MockEventTest {
             RoundPlan.single(new Slug("two-sum"), 45).withFriend(),
             new RoundPlan(Optional.of(ID), 2, RoundType.CODING, "Coding", 45, List.of(PROBLEM), OptionalDouble.of(0))
                     .asPicked(),
-            new InterviewLoopPlan(
-                    new Slug("meta"), Level.SENIOR, 7_000_000_000_000L, List.of(ROUND_OF_LOOP), "Meta", ID),
-            new MockEvent.Link(ID),
+            new InterviewLoopPlan(new Slug("meta"), Level.SENIOR, 7_000_000_000_000L, List.of(ROUND_OF_LOOP), "Meta"),
             new MockEvent.Begun(1, ID, true),
             new MockEvent.Paused(OptionalInt.empty()),
             new MockEvent.Resumed(OptionalInt.of(0)),

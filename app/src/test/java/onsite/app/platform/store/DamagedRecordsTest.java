@@ -75,12 +75,7 @@ class DamagedRecordsTest {
         String single = began("/interview/two-sum", Map.of());
         began(single + "/end", Map.of());
         post("/plan", Map.of("company", "meta", "level", "senior", "date", "2027-03-01", "hours", "2"));
-        String link = Pattern.compile("/interviewer/[0-9a-z]{26}")
-                .matcher(get(loop).body())
-                .results()
-                .map(MatchResult::group)
-                .findFirst()
-                .orElseThrow();
+
         String submission = Pattern.compile("/submissions/[0-9a-z]{26}")
                 .matcher(get("/submissions").body())
                 .results()
@@ -109,7 +104,6 @@ class DamagedRecordsTest {
                 "/mocks",
                 loop,
                 round,
-                link,
                 single,
                 "/questions",
                 "/questions/url-shortener",

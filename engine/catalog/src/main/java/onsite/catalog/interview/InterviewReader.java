@@ -2,10 +2,12 @@ package onsite.catalog.interview;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
@@ -113,10 +115,14 @@ final class InterviewReader {
 
     private Map<Bar, String> textsByKind(UntrustedFolder interview, String name) {
         Path shown = Path.of(INTERVIEW, name);
-        Map<Bar, String> texts = new EnumMap<>(Bar.class);
+        Map<Bar, String> texts = new HashMap<>();
         try {
             UntrustedFolder folder = interview.folder(name);
-            for (Bar bar : Bar.values()) {
+            Set<Bar> all = new LinkedHashSet<>(Bar.REQUIRED);
+            folder.names().stream()
+                    .filter(file -> file.endsWith(".md"))
+                    .forEach(file -> all.add(new Bar(file.substring(0, file.length() - ".md".length()))));
+            for (Bar bar : all) {
                 file(folder, shown, bar.id() + ".md", (text, _) -> Optional.of(text.strip()))
                         .ifPresent(text -> texts.put(bar, text));
             }

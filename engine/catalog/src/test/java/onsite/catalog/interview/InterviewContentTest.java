@@ -33,7 +33,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// The content that comes with the program is in order.
@@ -261,11 +260,12 @@ class InterviewContentTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void everyBarHasItsOwnText(Bar bar) {
-        assertThat(CONTENT.bar(bar)).isNotBlank();
-        assertThat(CONTENT.bars().values()).containsOnlyOnce(CONTENT.bar(bar));
+    @Test
+    void everyBarHasItsOwnTextAndABrief() {
+        assertThat(CONTENT.bars().keySet())
+                .containsAll(Bar.REQUIRED)
+                .isEqualTo(CONTENT.interviewers().keySet());
+        assertThat(CONTENT.bars().values()).doesNotHaveDuplicates().noneMatch(String::isBlank);
     }
 
     @Nested

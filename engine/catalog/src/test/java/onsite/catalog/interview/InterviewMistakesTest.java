@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import onsite.catalog.ProblemCatalog;
 import onsite.catalog.guide.StudyGuideMetadata;
 import onsite.exercise.Difficulty;
@@ -233,7 +232,7 @@ class InterviewMistakesTest {
 
         @Test
         void missingBarIsNamed() {
-            Stream.of(Bar.values()).forEach(bar -> written.write("interview/bars/" + bar.id() + ".md", "A yes."));
+            Bar.REQUIRED.forEach(bar -> written.write("interview/bars/" + bar.id() + ".md", "A yes."));
             written.without("interview/bars/coding.md");
             assertMistake("interview/bars/coding.md: ", "there is no such file");
         }

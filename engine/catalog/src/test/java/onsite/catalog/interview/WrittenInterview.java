@@ -113,7 +113,7 @@ final class WrittenInterview {
     WrittenInterview(Path content) {
         this.content = content;
         RIGHT.forEach(this::write);
-        for (Bar bar : Bar.values()) {
+        for (Bar bar : Bar.REQUIRED) {
             write("interview/bars/" + bar.id() + ".md", "A yes solves it.");
             write("interview/interviewers/" + bar.id() + ".md", "Ask why.");
         }

@@ -1,7 +1,5 @@
 package onsite.systemdesign.session;
 
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -9,9 +7,8 @@ import onsite.coach.session.TimedEvent;
 import onsite.interviewer.Move;
 import onsite.systemdesign.session.DesignEvent.Respond;
 
-/// What a model has done as the interviewer so far, and whether it's its turn.
+/// What a model has done as the interviewer so far.
 public record ModelResponses(List<TimedEvent<DesignEvent>> events) {
-    private static final Duration WARNING = Duration.ofMinutes(5);
 
     private Stream<TimedEvent<DesignEvent>> newestFirst() {
         return events.reversed().stream().filter(each -> each.event() instanceof Respond);
@@ -26,21 +23,10 @@ public record ModelResponses(List<TimedEvent<DesignEvent>> events) {
         return newestFirst().anyMatch(each -> !((Respond) each.event()).words().isEmpty());
     }
 
-    public boolean hasFailed() {
-        return latest().filter(it -> !it.failure().isEmpty()).isPresent();
-    }
-
-    /// True if a message is unanswered, once when five minutes are left, and once when the time is up. After a failure,
-    /// it takes a new message.
-    public boolean isDue(Instant now, Instant end) {
-        Instant spoke = newestFirst().map(TimedEvent::at).findFirst().orElse(Instant.MIN);
-        boolean isTime = Stream.of(end.minus(WARNING), end).anyMatch(it -> spoke.isBefore(it) && !now.isBefore(it));
-        return hasUnanswered() || (isTime && !hasFailed());
-    }
-
-    private boolean hasUnanswered() {
+    /// Whether the latest message is at this position or later, and has no reply of its own.
+    public boolean hasMessageFrom(int position) {
         return events.reversed().stream()
-                .limit(Math.max(0, events.size() - latest().map(Respond::seen).orElse(0)))
+                .limit(Math.max(0, events.size() - position))
                 .map(TimedEvent::event)
                 .filter(DesignEvent::isMessage)
                 .findFirst()

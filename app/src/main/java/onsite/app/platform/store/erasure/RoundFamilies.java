@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import onsite.app.platform.store.EntryRow;
 import onsite.app.platform.store.LinkedKind;
 
-/// Groups the sessions that make no sense without each other: a loop with its rounds and links, and a round with its
+/// Groups the sessions that make no sense without each other: a loop with its rounds, and a round with its
 /// retries and the timed sessions that it opened. The id of the first of them stands for all.
 final class RoundFamilies {
     static final List<LinkedKind> KINDS = List.of(

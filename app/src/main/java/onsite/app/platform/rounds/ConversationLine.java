@@ -1,7 +1,6 @@
-package onsite.app.interview.conversation;
+package onsite.app.platform.rounds;
 
 import java.util.List;
-import onsite.app.interview.mock.CandidateWork;
 import onsite.app.platform.web.Html;
 import onsite.app.platform.web.Markdown;
 import onsite.interviewer.Line;
@@ -9,12 +8,12 @@ import onsite.interviewer.Reply;
 import onsite.interviewer.SaidLine;
 import onsite.interviewer.Transcript;
 
-/// A line of an [InterviewConversation], ready to show.
+/// A line of a [Conversation], ready to show.
 ///
 /// @param seq the sequence number of the event that holds it, or that it follows
 /// @param id its HTML element id
 public record ConversationLine(int seq, String id, Line line, Html text) {
-    static ConversationLine of(SaidLine said) {
+    public static ConversationLine of(SaidLine said) {
         Line line = said.line();
         if (line.byCandidate() && line.words().isEmpty()) {
             return new ConversationLine(said.after(), said.id(), line, Html.escaped("(out loud)"));
@@ -37,17 +36,7 @@ public record ConversationLine(int seq, String id, Line line, Html text) {
                 new Html(facts + "<p>" + Html.escaped(reply.words()).text() + "</p>"));
     }
 
-    /// The id of the interviewer's reaction to a verdict.
-    public static String verdictId(CandidateWork.Judged judged) {
-        return "on-" + judged.id();
-    }
-
-    /// Whether it announces a verdict, or the stage that one has opened.
-    boolean followsVerdict() {
-        return id.startsWith("on-") || id.startsWith("opening-");
-    }
-
-    ConversationLine asAside() {
+    public ConversationLine asAside() {
         return new ConversationLine(seq, id, line.asAside(), text);
     }
 
@@ -64,7 +53,7 @@ public record ConversationLine(int seq, String id, Line line, Html text) {
         return line.byModel();
     }
 
-    static Transcript transcript(List<ConversationLine> lines) {
+    public static Transcript transcript(List<ConversationLine> lines) {
         return new Transcript(lines.stream().map(ConversationLine::line).toList());
     }
 }

@@ -1,4 +1,4 @@
-package onsite.app.interview.mock;
+package onsite.app.interview.friend;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -14,11 +14,10 @@ import java.util.function.Consumer;
 import onsite.app.platform.store.SessionId;
 import onsite.app.platform.store.database.DatabasePubSub;
 import onsite.exercise.KebabCaseEnum;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Tracks who is connected to each loop or shared round, on this server or, through [RoomEventRelay], on another, and
+/// Tracks who is connected to each round with a friend, on this server or, through [RoomEventRelay], on another, and
 /// broadcasts to them. Thread-safe.
 ///
 /// Messages are sent under one lock, so that all connections get them in the same order; a connection's consumer must
@@ -53,7 +52,6 @@ public final class RoomPresenceRegistry implements AutoCloseable {
 
     private static final class Room {
         private final Map<Object, Connection> connections = new LinkedHashMap<>();
-        private @Nullable String code;
     }
 
     public RoomPresenceRegistry(DatabasePubSub signals) {
@@ -61,24 +59,18 @@ public final class RoomPresenceRegistry implements AutoCloseable {
         others.listen();
     }
 
-    /// Adds a participant, sends an interviewer the current code, and broadcasts presence.
+    /// Adds a participant, and broadcasts presence.
     ///
     /// @param who any key that identifies the connection; pass it to [#leave]
-    /// @param kept the latest stored code, as [#code(int, int, String, String)] writes it; null if there's none
-    public void join(SessionId id, Side side, Object who, Consumer<String> line, @Nullable String kept) {
-        Name loop = Name.of(id);
+    public void join(SessionId id, Side side, Object who, Consumer<String> line) {
+        Name round = Name.of(id);
         synchronized (this) {
-            Room room = rooms.computeIfAbsent(loop, _ -> new Room());
+            Room room = rooms.computeIfAbsent(round, _ -> new Room());
             room.connections.put(who, new Connection(side, line));
-            if (room.code == null) {
-                room.code = kept;
-            }
-            if (side == Side.INTERVIEWER && room.code != null) {
-                send(line, room.code);
-            }
-            tellPresence(loop);
+
+            tellPresence(round);
         }
-        others.announce(loop);
+        others.announce(round);
     }
 
     public void leave(SessionId id, Object who) {
@@ -87,38 +79,23 @@ public final class RoomPresenceRegistry implements AutoCloseable {
             Thread.ofVirtual().name("leaving").start(() -> leave(id, who));
             return;
         }
-        Name loop = Name.of(id);
+        Name round = Name.of(id);
         synchronized (this) {
-            Room room = rooms.get(loop);
+            Room room = rooms.get(round);
             if (room == null || room.connections.remove(who) == null) {
                 return;
             }
             if (room.connections.isEmpty()) {
-                rooms.remove(loop);
+                rooms.remove(round);
             }
-            tellPresence(loop);
+            tellPresence(round);
         }
-        others.announce(loop);
+        others.announce(round);
     }
 
-    /// Relays the candidate's latest code to the loop's interviewers.
-    public void typed(SessionId loop, String code) {
-        Name name = Name.of(loop);
-        typedHere(name, code);
-        others.typed(name, code);
-    }
-
-    synchronized void typedHere(Name loop, String code) {
-        Room room = rooms.get(loop);
-        if (room != null) {
-            room.code = code;
-            tell(room, Side.INTERVIEWER, code);
-        }
-    }
-
-    /// Tells the loop's open pages to refresh.
-    public void changed(SessionId loop) {
-        tell(loop, CHANGED);
+    /// Tells a round's open pages to refresh.
+    public void changed(SessionId round) {
+        tell(round, CHANGED);
     }
 
     /// Broadcasts a short message to every connection in a room, on every server.
@@ -135,12 +112,12 @@ public final class RoomPresenceRegistry implements AutoCloseable {
         }
     }
 
-    public boolean has(SessionId loop, Side side) {
-        return has(Name.of(loop), side);
+    public boolean has(SessionId round, Side side) {
+        return has(Name.of(round), side);
     }
 
-    private boolean has(Name loop, Side side) {
-        return sidesHere(loop).contains(side) || others.have(loop, side);
+    private boolean has(Name round, Side side) {
+        return sidesHere(round).contains(side) || others.have(round, side);
     }
 
     synchronized Set<Side> sidesHere(Name id) {
@@ -158,19 +135,6 @@ public final class RoomPresenceRegistry implements AutoCloseable {
 
     RoomEventRelay others() {
         return others;
-    }
-
-    /// Builds a `code` message.
-    ///
-    /// @param round its number in the loop, because the interviewer must not learn the candidate's URL
-    /// @param item the exercise's index in the round
-    public static String code(int round, int item, String language, String text) {
-        return message("code")
-                .put("round", round)
-                .put("item", item)
-                .put("language", language)
-                .put("text", text)
-                .toString();
     }
 
     synchronized void tellPresence(Name id) {

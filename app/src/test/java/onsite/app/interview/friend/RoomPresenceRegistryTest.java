@@ -1,4 +1,4 @@
-package onsite.app.interview.mock;
+package onsite.app.interview.friend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import onsite.app.interview.mock.RoomPresenceRegistry.Side;
+import onsite.app.interview.friend.RoomPresenceRegistry.Side;
 import onsite.app.platform.store.SessionId;
 import onsite.app.platform.store.Store;
 import org.junit.jupiter.api.AfterAll;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 class RoomPresenceRegistryTest {
-    private static final SessionId LOOP = SessionId.next(new Random(1));
+    private static final SessionId ROUND = SessionId.next(new Random(1));
     private static final SessionId OTHER = SessionId.next(new Random(2));
     private static final String PRESENT = "{\"type\":\"presence\",\"there\":true}";
     private static final String ABSENT = "{\"type\":\"presence\",\"there\":false}";
@@ -59,18 +59,15 @@ class RoomPresenceRegistryTest {
 
     @Test
     void peopleOnDifferentServersHearEachOther() {
-        rooms.join(LOOP, Side.CANDIDATE, 1, candidate::add, null);
-        otherServer.join(LOOP, Side.INTERVIEWER, 2, interviewer::add, null);
+        rooms.join(ROUND, Side.CANDIDATE, 1, candidate::add);
+        otherServer.join(ROUND, Side.INTERVIEWER, 2, interviewer::add);
         assertThat(candidate).containsExactly(ABSENT, PRESENT);
         assertThat(interviewer).containsExactly(PRESENT);
 
-        String longerThanASignal = "é😀 line\n".repeat(3000);
-        rooms.typed(LOOP, longerThanASignal);
-        assertThat(interviewer).endsWith(longerThanASignal);
-        otherServer.changed(LOOP);
+        otherServer.changed(ROUND);
         assertThat(candidate).containsExactly(ABSENT, PRESENT, RoomPresenceRegistry.CHANGED);
 
-        otherServer.leave(LOOP, 2);
+        otherServer.leave(ROUND, 2);
         assertThat(candidate).endsWith(ABSENT);
     }
 
@@ -79,28 +76,28 @@ class RoomPresenceRegistryTest {
     void aConnectionThatClosesDuringABroadcastLeavesOutsideTheLock() throws Exception {
         Consumer<String> breaking = message -> {
             if (message.equals(RoomPresenceRegistry.CHANGED)) {
-                rooms.leave(LOOP, 1);
+                rooms.leave(ROUND, 1);
             }
         };
-        rooms.join(LOOP, Side.CANDIDATE, 1, breaking, null);
+        rooms.join(ROUND, Side.CANDIDATE, 1, breaking);
         var announcedUnderLock = new CompletableFuture<Boolean>();
         Consumer<String> watching = message -> {
             if (message.equals(ABSENT)) {
                 announcedUnderLock.complete(Thread.holdsLock(rooms));
             }
         };
-        otherServer.join(LOOP, Side.INTERVIEWER, 2, watching, null);
+        otherServer.join(ROUND, Side.INTERVIEWER, 2, watching);
 
-        rooms.changed(LOOP);
+        rooms.changed(ROUND);
 
         assertThat(announcedUnderLock.get()).isFalse();
-        assertThat(rooms.has(LOOP, Side.CANDIDATE)).isFalse();
+        assertThat(rooms.has(ROUND, Side.CANDIDATE)).isFalse();
     }
 
     @Test
     void thePeopleOfADeadServerSoonCountAsAway() {
-        rooms.join(LOOP, Side.CANDIDATE, 1, candidate::add, null);
-        otherServer.join(LOOP, Side.INTERVIEWER, 2, interviewer::add, null);
+        rooms.join(ROUND, Side.CANDIDATE, 1, candidate::add);
+        otherServer.join(ROUND, Side.INTERVIEWER, 2, interviewer::add);
         for (int i = 0; i < 2 * RoomEventRelay.BEATS_MISSED_MAX; i++) {
             otherServer.others().beat();
             rooms.others().beat();
@@ -116,60 +113,36 @@ class RoomPresenceRegistryTest {
 
     @Test
     void eachHearsThatTheOtherIsThere() {
-        rooms.join(LOOP, Side.CANDIDATE, 1, candidate::add, null);
+        rooms.join(ROUND, Side.CANDIDATE, 1, candidate::add);
         assertThat(candidate).containsExactly(ABSENT);
-        rooms.join(LOOP, Side.INTERVIEWER, 2, interviewer::add, null);
+        rooms.join(ROUND, Side.INTERVIEWER, 2, interviewer::add);
         assertThat(candidate).containsExactly(ABSENT, PRESENT);
         assertThat(interviewer).containsExactly(PRESENT);
-        rooms.leave(LOOP, 2);
+        rooms.leave(ROUND, 2);
         assertThat(candidate).endsWith(ABSENT);
-        assertThat(rooms.has(LOOP, Side.INTERVIEWER)).isFalse();
+        assertThat(rooms.has(ROUND, Side.INTERVIEWER)).isFalse();
     }
 
     @Test
-    void whatIsTypedGoesToTheInterviewerOfThatLoopOnly() {
+    void aChangeIsOnlyAnnouncedInItsOwnRound() {
         List<String> elsewhere = new ArrayList<>();
-        rooms.join(LOOP, Side.CANDIDATE, 1, candidate::add, null);
-        rooms.join(LOOP, Side.INTERVIEWER, 2, interviewer::add, null);
-        rooms.join(OTHER, Side.INTERVIEWER, 3, elsewhere::add, null);
+        rooms.join(ROUND, Side.CANDIDATE, 1, candidate::add);
+        rooms.join(ROUND, Side.INTERVIEWER, 2, interviewer::add);
+        rooms.join(OTHER, Side.INTERVIEWER, 3, elsewhere::add);
 
-        rooms.typed(LOOP, "code");
+        rooms.changed(ROUND);
 
-        assertThat(interviewer).endsWith("code");
-        assertThat(candidate).doesNotContain("code");
-        assertThat(elsewhere).doesNotContain("code");
-    }
-
-    @Test
-    void whoComesBackHearsTheNewestText() {
-        rooms.join(LOOP, Side.CANDIDATE, 1, candidate::add, "kept");
-        rooms.typed(LOOP, "first");
-        rooms.typed(LOOP, "second");
-        rooms.join(LOOP, Side.INTERVIEWER, 2, interviewer::add, "kept");
-        assertThat(interviewer).containsExactly("second", PRESENT);
-    }
-
-    @Test
-    void afterAllHaveLeftTheStoreSpeaks() {
-        rooms.join(LOOP, Side.CANDIDATE, 1, candidate::add, null);
-        rooms.typed(LOOP, "typed");
-        rooms.leave(LOOP, 1);
-        rooms.join(LOOP, Side.INTERVIEWER, 2, interviewer::add, "kept");
-        assertThat(interviewer).containsExactly("kept", ABSENT);
+        assertThat(interviewer).endsWith(RoomPresenceRegistry.CHANGED);
+        assertThat(elsewhere).doesNotContain(RoomPresenceRegistry.CHANGED);
     }
 
     @Test
     void aBrokenLineKeepsNobodyFromHearing() {
-        rooms.join(
-                LOOP,
-                Side.INTERVIEWER,
-                1,
-                text -> {
-                    throw new IllegalStateException("gone");
-                },
-                null);
-        rooms.join(LOOP, Side.INTERVIEWER, 2, interviewer::add, null);
-        rooms.changed(LOOP);
+        rooms.join(ROUND, Side.INTERVIEWER, 1, text -> {
+            throw new IllegalStateException("gone");
+        });
+        rooms.join(ROUND, Side.INTERVIEWER, 2, interviewer::add);
+        rooms.changed(ROUND);
         assertThat(interviewer).endsWith("{\"type\":\"changed\"}");
     }
 
@@ -177,11 +150,11 @@ class RoomPresenceRegistryTest {
     void noSignalGivesTheLinkAway() {
         List<String> overheard = new ArrayList<>();
         try (var _ = store.signals().listen("rooms", overheard::add, () -> {})) {
-            rooms.join(LOOP, Side.CANDIDATE, 1, candidate::add, null);
-            otherServer.join(LOOP, Side.INTERVIEWER, 2, interviewer::add, null);
-            rooms.typed(LOOP, "code");
-            rooms.changed(LOOP);
+            rooms.join(ROUND, Side.CANDIDATE, 1, candidate::add);
+            otherServer.join(ROUND, Side.INTERVIEWER, 2, interviewer::add);
+
+            rooms.changed(ROUND);
         }
-        assertThat(List.copyOf(overheard)).isNotEmpty().noneMatch(signal -> signal.contains(LOOP.text()));
+        assertThat(List.copyOf(overheard)).isNotEmpty().noneMatch(signal -> signal.contains(ROUND.text()));
     }
 }

@@ -1,14 +1,12 @@
-package onsite.app.interview.mock;
+package onsite.app.interview.friend;
 
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Base64;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import onsite.app.interview.mock.RoomPresenceRegistry.Name;
-import onsite.app.interview.mock.RoomPresenceRegistry.Side;
+import onsite.app.interview.friend.RoomPresenceRegistry.Name;
+import onsite.app.interview.friend.RoomPresenceRegistry.Side;
 import onsite.app.platform.store.database.DatabasePubSub;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -23,7 +21,6 @@ final class RoomEventRelay {
     private static final String TOPIC = "rooms";
     private static final Duration BEAT = Duration.ofSeconds(3);
     static final int BEATS_MISSED_MAX = 3;
-    private static final int PART_MAX = 6000;
 
     private final String self = UUID.randomUUID().toString();
     private final DatabasePubSub signals;
@@ -31,9 +28,6 @@ final class RoomEventRelay {
 
     /// For each remote participant, the heartbeats since their server last confirmed them.
     private final Map<Seat, Integer> seats = new ConcurrentHashMap<>();
-
-    /// Partially received code that's too long for one message, by sending server.
-    private final Map<String, String> arriving = new ConcurrentHashMap<>();
 
     private final Object sending = new Object();
     private DatabasePubSub.@Nullable SignalSubscription subscription;
@@ -69,19 +63,6 @@ final class RoomEventRelay {
         send(room, "tell", message);
     }
 
-    void typed(Name room, String code) {
-        if (!have(room, Side.INTERVIEWER)) {
-            return;
-        }
-        String text = Base64.getEncoder().encodeToString(code.getBytes(StandardCharsets.UTF_8));
-        synchronized (sending) {
-            for (int at = 0; at < text.length(); at += PART_MAX) {
-                String part = text.substring(at, Math.min(text.length(), at + PART_MAX));
-                send(room, "code", at + " " + text.length() + " " + part);
-            }
-        }
-    }
-
     private void send(Name room, String what, String rest) {
         try {
             signals.send(TOPIC, String.join(" ", self, room.text(), what, rest));
@@ -98,7 +79,7 @@ final class RoomEventRelay {
         var room = new Name(words[1]);
         switch (words[2]) {
             case "here" -> present(words[0], room, words[3]);
-            case "code" -> code(words[0], room, words[3].split(" ", 3));
+
             case "tell" -> rooms.tellHere(room, words[3]);
             default -> log.debug("a newer server sent the signal {}", words[2]);
         }
@@ -113,21 +94,6 @@ final class RoomEventRelay {
         }
         if (changed) {
             rooms.tellPresence(room);
-        }
-    }
-
-    /// @param words the chunk's offset, the total length, and the chunk
-    private void code(String server, Name room, String[] words) {
-        String before = words[0].equals("0") ? "" : arriving.getOrDefault(server, "");
-        arriving.remove(server);
-        if (before.length() != Integer.parseInt(words[0])) {
-            return; // a part got lost, and the next keystroke sends everything again
-        }
-        String text = before + words[2];
-        if (text.length() < Integer.parseInt(words[1])) {
-            arriving.put(server, text);
-        } else {
-            rooms.typedHere(room, new String(Base64.getDecoder().decode(text), StandardCharsets.UTF_8));
         }
     }
 
