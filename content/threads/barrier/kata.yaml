@@ -22,9 +22,6 @@ hints:
   - Try two threads. What if B arrives for round two before A wakes up from round one?
   - A waiter needs a condition that stays true once its round ends.
   - Keep a round number under a lock. The last arrival advances it and wakes everyone.
-reviewWording:
-  "Write a barrier": "This is a barrier"
-  "Don't use a built-in barrier.": "It may not use a built-in barrier."
 programs:
   - about: Two threads meet twice.
     create: var barrier = new Barrier(2)

@@ -32,9 +32,6 @@ hints:
   - Two consumers wait, and one item arrives. What if both wake up?
   - Check and change the queue under the same lock. Who has to wake up afterward?
   - Wait on a condition in a loop. Wake everyone, or use separate not-full and not-empty conditions.
-reviewWording:
-  "Write a queue that holds": "This queue holds"
-  "Use locks, condition variables or semaphores, not": "It may use locks, condition variables or semaphores, but not"
 programs:
   - about: P puts A and B. C1 and C2 take one item each.
     create: var queue = new BoundedQueue<String>(1)

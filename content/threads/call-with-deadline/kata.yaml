@@ -34,13 +34,6 @@ hints:
   - A task takes 10 ms, and the deadline is 5 ms. What happens to the caller and the task?
   - Each call needs its own place for the result, and a way to stop waiting.
   - Start the task concurrently, do a timed wait on a future or channel, and cancel on timeout.
-reviewWording:
-  "Write a method that runs": "This method runs"
-  "cancel it, so that": "the method cancels it, so that"
-  "return its result right away": "the method returns its result right away"
-  "don't wait at all": "it doesn't wait at all"
-  "when you cancel it": "when it's canceled"
-  "you may throw or return no result": "the method may fail or return no result"
 programs:
   - about: T1's task takes 10 ms, but its deadline is 5 ms. T2's task takes 3 ms.
     promise:

@@ -25,10 +25,6 @@ hints:
   - One thread finds A expired, and another puts a new A. What does the first one remove?
   - Checking and removing have to apply to the same entry.
   - Store the value and its expiration together, and guard both methods with one lock.
-reviewWording:
-  "Write a cache whose values": "This cache's values"
-  "You don't have to remove": "The cache doesn't have to remove"
-  "Read the time from the clock you're given. It": "The time comes from the given clock, which"
 programs:
   - about: A has expired. T1 gets it while T2 puts a new value.
     create: var time = new AtomicLong(); var cache = new ExpiringCache<String, Integer>(1000, () -> time.get()); cache.put("A", 1); time.set(1000)

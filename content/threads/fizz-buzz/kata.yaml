@@ -14,8 +14,6 @@ hints:
   - Count from 1 to 1. How do the three word threads finish?
   - 'A thread stops waiting for two reasons: its turn has come, or counting is over.'
   - Use a counter and a condition variable. Print, advance, and wake everyone, and recheck both reasons after waking.
-reviewWording:
-  "LeetCode's `FizzBuzz(n)` works, too. It counts from 1 to `n`.": "They count from `first` to `last`, and include both."
 programs:
   - about: Four threads count from 3 to 5.
     create: var game = new FizzBuzz(3, 5)

@@ -22,8 +22,6 @@ hints:
   - The cache holds A and B and is full. What if one thread gets A while another adds C?
   - A lookup changes the recency order, so it's a write, too.
   - Guard the map and the recency order with one exclusive lock in both methods.
-reviewWording:
-  "Write a cache that holds": "This cache holds"
 programs:
   - about: The cache is full. T1 adds C and T2 adds D.
     promise:

@@ -17,8 +17,6 @@ hints:
   - Trace a transfer from 0 to 1 alongside one from 1 to 0.
   - Which lock does each thread hold, and which does it need?
   - 'Use lock ordering: take the lower-numbered account first.'
-reviewWording:
-  "It worked in every test, but now the server hangs twice a week. Find out why, and fix it.": "Many threads call it at once."
 programs:
   - about: T1 moves 10 from account 0 to account 1. T2 moves 20 back.
     create: var bank = new Bank(2, 100)

@@ -21,8 +21,6 @@ hints:
   - One car drives east, one waits to go west, and another arrives going east. Who goes next?
   - An arriving car needs to know whether anyone came before it.
   - Hand out tickets. Enter when yours is next and the direction is safe, then wake the others.
-reviewWording:
-  "This code works, but during rush hour, cars going west wait for hours. Find out why, and fix it.": "This code decides which car goes next."
 programs:
   - about: E1 drives for 3 ms. W wants to cross the other way after 1 ms, and E2 wants to follow E1 after 2 ms.
     promise:

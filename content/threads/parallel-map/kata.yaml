@@ -25,9 +25,6 @@ hints:
   - B finishes before A. Where does B's result go?
   - Separate starting the work from waiting for it.
   - Keep a future or result slot per index. Start everything, then wait for everything.
-reviewWording:
-  "Write a method that calls": "This method calls"
-  "Call `work` once for each element, and don't change": "The method calls `work` once for each element, and doesn't change"
 programs:
   - about: The first item takes longer than the second. T2 maps another list at the same time.
     except: [go]

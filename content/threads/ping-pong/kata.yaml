@@ -15,8 +15,6 @@ hints:
   - Try two rounds in which the pong thread starts first. What stops it?
   - A lock keeps threads apart, but doesn't record whose turn it is.
   - Use a turn flag with a condition variable, or a semaphore or channel for each thread. Hand over after printing.
-reviewWording:
-  "Make them take turns, and let \"ping\" start.": "They must take turns, and \"ping\" starts."
 programs:
   - about: Two threads print two rounds.
     create: var game = new PingPong(2)

@@ -20,8 +20,6 @@ hints:
   - Make both diners hungry, and trace who owns the spoon.
   - Both follow the same rule. When does it let either one eat?
   - This is a livelock. Limit the offering, or let a plain lock decide who eats.
-reviewWording:
-  "They're polite: whoever has the spoon offers it to the other one first, if they're hungry, too. Sometimes both threads keep the CPU busy, and nobody eats. Find out why, and fix it.": "Each diner is a thread, and needs the spoon to eat."
 programs:
   - about: Both diners are hungry.
     create: var spoon = new SharedSpoon()

@@ -14,8 +14,6 @@ hints:
   - Suppose `third` starts first. Then suppose `first` finishes before the others start.
   - A signal has to be remembered, even if nobody is waiting yet.
   - Use two latches, events or channels, and signal each after printing.
-reviewWording:
-  "Make them print": "They must print"
 programs:
   - about: Three threads call one method each, in any order.
     create: var steps = new Steps()

@@ -18,9 +18,6 @@ hints:
   - Two threads read, and a writer waits. Which unlock lets it in?
   - What state tells you whether a reader or a writer may enter?
   - Keep a reader count and a writer flag under one lock. Wait in loops, and wake everyone on unlock.
-reviewWording:
-  "Write a lock": "This is a lock"
-  "Use ordinary locks, condition variables or semaphores, not": "It may use ordinary locks, condition variables or semaphores, but not"
 programs:
   - about: W writes and R reads.
     create: var lock = new SharedLock()

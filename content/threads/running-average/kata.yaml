@@ -15,8 +15,6 @@ hints:
   - Add 4, then 8. What could a reader see halfway through the second call?
   - The sum and count must change together and be read together.
   - Use one lock in both methods, and make sure that the sum can hold more than 32 bits.
-reviewWording:
-  "Write a class that tracks": "This class tracks"
 programs:
   - about: T1 adds 4 and 8. T2 asks for the average.
     create: var average = new Average()

@@ -19,9 +19,6 @@ hints:
   - Two threads wait, and another releases twice. Do both wake up?
   - Someone else can take the permit before a woken thread runs.
   - Use a count, a lock and a condition. Wait in a loop, and signal on every release.
-reviewWording:
-  "Write a semaphore.": "This is a semaphore."
-  "Don't use a built-in semaphore.": "It may not use a built-in semaphore."
 programs:
   - about: There's one permit. Both threads need it.
     create: var permits = new Permits(1)

@@ -24,8 +24,6 @@ hints:
   - Two threads ask for A, and one asks for B. Who loads, and who waits?
   - Finding a running load and registering a new one must be one step.
   - Map each key to a future, or in Go to a struct with a channel. Load outside the lock, and remove the entry before publishing the result or failure.
-reviewWording:
-  "Write a class that prevents": "This class prevents"
 programs:
   - about: T1 and T2 ask for the same key. One of them loads it, and both get that value. Then both ask again, and share a second load.
     except: [python, go]

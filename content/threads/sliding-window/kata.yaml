@@ -17,9 +17,6 @@ hints:
   - One slot is left, and two threads check at once. What happens?
   - Which past calls do you need to remember?
   - Keep a queue of timestamps. Read the clock, expire, check and add under one lock.
-reviewWording:
-  "Write a rate limiter that each thread consults": "Each thread consults this rate limiter"
-  "Read the time from the clock you're given. It's": "The time comes from the given clock, which is"
 programs:
   - about: One call is allowed, and two threads try at the same time.
     create: var time = new AtomicLong(); var limit = new CallLimit(1, 1000, () -> time.get())

@@ -21,9 +21,6 @@ hints:
   - While you count the stripes, someone adds a key to one and removes a key from another. What might you return?
   - An operation on a key needs one stripe, but the size depends on all of them.
   - Hold the stripe's lock for each whole operation. For the size, take all locks in order before releasing any.
-reviewWording:
-  "Write a map that's split": "This map is split"
-  "Use regular maps, not concurrent ones. Only call `create` if": "The stripes must be regular maps, not concurrent ones. `create` runs only if"
 programs:
   - about: T1 and T2 put keys in different stripes. T2's key is negative.
     except: [python, go]

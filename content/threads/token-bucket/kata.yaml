@@ -17,9 +17,6 @@ hints:
   - Tokens arrive every second. After a call at 1,200 ms, when is the next one due?
   - Compute how many refills have happened since the last call. What if two threads do that at once?
   - Refill lazily. Read the clock, refill, cap and take under one lock.
-reviewWording:
-  "Write a rate limiter.": "This is a rate limiter."
-  "Read the time from the clock you're given. It's": "The time comes from the given clock, which is"
 programs:
   - about: There's one token, and two threads want it.
     promise:

@@ -21,8 +21,6 @@ hints:
   - A subscriber takes a minute, and another thread wants to subscribe. What happens?
   - You need a stable list to loop over without keeping others out.
   - Take a snapshot under a lock, or use copy-on-write. Call subscribers outside the lock.
-reviewWording:
-  "Write a topic that delivers": "This topic delivers"
 programs:
   - about: A has subscribed. T1 publishes 1 and 2 while T2 subscribes B.
     promise:

@@ -22,9 +22,6 @@ hints:
   - The last task has started, and someone calls `close`. When may it return?
   - An idle worker waits for either a task or shutdown.
   - Use a queue, a closed flag and a condition. Run tasks outside the lock. On close, wake and join all workers.
-reviewWording:
-  "Write a thread pool with": "This thread pool has"
-  "Start the workers yourself. Don't use a built-in pool.": "It must start its own workers, and may not use a built-in pool."
 programs:
   - about: One worker runs two tasks, one after another.
     create: var pool = new WorkerPool(1)

@@ -5,7 +5,7 @@ import onsite.app.career.applications.ApplicationEntries;
 import onsite.app.career.negotiation.NegotiationEntries;
 import onsite.app.career.offers.OfferEntries;
 import onsite.app.exercises.assisted.AssistedEntries;
-import onsite.app.exercises.codereview.ReviewEntries;
+import onsite.app.exercises.codereview.ChangeSessionType;
 import onsite.app.exercises.incident.ShiftEntries;
 import onsite.app.exercises.systemdesign.DesignEntries;
 import onsite.app.interview.loops.KeptDecision;
@@ -58,6 +58,7 @@ public final class JournalKinds implements JournalSchema {
                 AssistedEntries.KIND,
                 CardDeckState.KIND,
                 CardPicture.KIND,
+                ChangeSessionType.KIND,
                 CodeSnapshots.KIND,
                 CustomCard.KIND,
                 CustomExercise.KIND,
@@ -88,8 +89,6 @@ public final class JournalKinds implements JournalSchema {
                 PracticeEntryLog.CORRECTIONS,
                 DebriefStore.COACH,
                 RetiredPages.KIND,
-                ReviewEntries.KIND,
-                ReviewEntries.PULL_REQUESTS,
                 RoundEntries.LINES,
                 RoundEntries.SESSION_SCORE,
                 ShiftEntries.KIND,

@@ -7,7 +7,6 @@ import java.util.function.IntFunction;
 import onsite.app.career.applications.ImportApplicationsCommand;
 import onsite.app.career.offers.CompareOffersCommand;
 import onsite.app.exercises.assisted.AssistantCommand;
-import onsite.app.exercises.codereview.ListReviewsCommand;
 import onsite.app.exercises.coding.CompletionCommand;
 import onsite.app.exercises.coding.GenerateTestsCommand;
 import onsite.app.exercises.coding.JudgeCommand;
@@ -131,8 +130,7 @@ public final class RootCommand implements Callable<Integer> {
                 .addSubcommand(new ContentCheckCommand(context, new ExercisePageSmokeCheck(context)))
                 .addSubcommand(new ContentNewCommand(context))
                 .addSubcommand(new ContentTableCommand(context))
-                .addSubcommand(new AskInterviewerCommand(context))
-                .addSubcommand(new ListReviewsCommand(context));
+                .addSubcommand(new AskInterviewerCommand(context));
         var cards = new CommandLine(new CardsCommand(context))
                 .addSubcommand(new CardsExportCommand(context))
                 .addSubcommand(new CardsImportCommand(context))

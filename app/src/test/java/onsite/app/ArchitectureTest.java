@@ -62,8 +62,6 @@ class ArchitectureTest {
             .toArray(String[]::new);
 
     private static final Set<String> EXCEPTIONS = Set.of(
-            // A review of a concurrent class shows the interleaving that breaks it.
-            "exercises.codereview uses exercises.concurrency",
             // An assistant works the design interview's own forms.
             "interview.mcp uses exercises.systemdesign",
             // `content check` also runs the claims of lessons, which aren't exercises.

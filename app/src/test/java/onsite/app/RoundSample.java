@@ -54,7 +54,7 @@ public record RoundSample(
                         List.of(read("threads/hit-counter/correct/reference.java")),
                         "T1, line");
             case "lab" -> lab();
-            case "reviews" -> new RoundSample("problems", Language.JAVA, "", "", List.of(), "");
+            case "reviews" -> new RoundSample("changes", Language.JAVA, "", "", List.of(), "");
             case "assisted" -> assisted();
             default -> throw new AssertionError("Add a sample for the format " + format);
         };

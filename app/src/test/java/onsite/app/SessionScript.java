@@ -10,7 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import onsite.app.RecordedCandidate.MovedClock;
 import onsite.app.exercises.assisted.AssistedEntries;
-import onsite.app.exercises.codereview.ReviewEntries;
+import onsite.app.exercises.codereview.ChangeSessionType;
 import onsite.app.exercises.incident.ShiftEntries;
 import onsite.app.exercises.systemdesign.DesignEntries;
 import onsite.app.platform.registry.ExerciseRegistry;
@@ -20,39 +20,29 @@ import onsite.app.platform.store.JournalEntryKind;
 import onsite.app.platform.store.SubmissionId;
 import onsite.coach.session.TimedEvent;
 import onsite.codebase.assisted.round.AssistedEvent;
-import onsite.codebase.review.ProgramReview;
-import onsite.codebase.review.ReviewEvent;
 import onsite.exercise.ExerciseId;
 import onsite.incident.drill.DrillCatalog;
 
 /// How [SessionContractTest] goes through one type of timed session, on its cheapest exercise.
 @SuppressWarnings("ImmutableEnumChecker") // its maps and entry kinds never change
 public enum SessionScript {
-    CODE_REVIEW("reviews:threads", ReviewEntries.KIND, Map.of("language", "java"), "4 of ") {
-        // Three answers earn a vote. The form for an answer would run the program.
+    CODE_REVIEW("reviews:changes", ChangeSessionType.KIND, Map.of("language", "java"), "Approved") {
+        // Two reviews earn a vote.
         @Override
         public void work(Candidate candidate, String room) throws Exception {
-            for (int i = 0; i < 3; i++) {
-                append(
-                        candidate,
-                        room,
-                        ReviewEntries.KIND,
-                        new ReviewEvent.Answer(ProgramReview.Claim.MERGE, "", "", "", "", ReviewEvent.ProgramRun.NONE));
-                candidate.post(new Form(room + "/next", Map.of("number", String.valueOf(i))));
+            for (int i = 0; i < 2; i++) {
+                candidate.post(new Form(room + "/submit", Map.of("number", String.valueOf(i))));
             }
         }
 
         @Override
         public Form lastForm(Candidate candidate, String room) {
-            long number = events(candidate, room).stream()
-                    .filter(ReviewEvent.Next.class::isInstance)
-                    .count();
-            return new Form(room + "/end", Map.of("number", String.valueOf(number)));
+            return new Form(room + "/end", Map.of());
         }
 
         @Override
         public String solution() {
-            return "The code for ";
+            return "What only looks wrong";
         }
     },
 

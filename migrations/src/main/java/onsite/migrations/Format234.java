@@ -12,6 +12,8 @@ import onsite.migrations.records.PayRecords;
 import onsite.migrations.records.SessionEvents;
 import onsite.migrations.records.SessionScores;
 import onsite.migrations.records.SmallRecords;
+import onsite.migrations.reviews.ProgramReviewConversion;
+import onsite.migrations.rounds.RetiredRounds;
 import onsite.migrations.rounds.RoundConversion;
 import org.flywaydb.core.api.MigrationVersion;
 import org.flywaydb.core.api.migration.Context;
@@ -59,9 +61,11 @@ record Format234(Exercises exercises) implements JavaMigration {
             SmallRecords.convert(journal);
             PayRecords.convert(journal);
             SessionEvents.convert(journal);
+            new ProgramReviewConversion(journal, exercises).run();
             new SessionScores(journal, exercises).store();
             new DesignConversion(journal, exercises).run(); // it reads the rounds' old events
             new RoundConversion(journal, exercises).run();
+            new RetiredRounds(journal).run();
             Debrief.storeOtherReadings(journal);
             journal.entries("remark").forEach(journal::delete); // they're among the lines now
             REPLACED.forEach(journal::deleteAll);

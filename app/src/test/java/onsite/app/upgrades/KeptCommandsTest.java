@@ -34,6 +34,9 @@ class KeptCommandsTest {
     /// One that the synopsis leaves out.
     private static final Pattern OPTION = Pattern.compile("  --[a-z-]+=?");
 
+    /// It listed the programs for the reviews of five programs. The changelog gives the upgrade step.
+    private static final String REMOVED = "content reviews";
+
     @TempDir
     private Path temp;
 
@@ -54,6 +57,9 @@ class KeptCommandsTest {
             String command = line.replaceFirst("^onsite", "")
                     .replaceFirst(" [^a-z].*", "")
                     .strip();
+            if (command.equals(REMOVED)) {
+                continue;
+            }
             help = help(command);
             Matcher now = SYNOPSIS.matcher(help);
             if (now.find()) {
@@ -84,6 +90,9 @@ class KeptCommandsTest {
         try {
             for (String block : RECORDED.text("commands.txt").substring(2).split("\n\\$ ")) {
                 String[] before = block.split("\n");
+                if (before[0].startsWith(REMOVED + " ")) {
+                    continue;
+                }
                 Ran now = RecordedVersion.ran(home, content, words(before[0], files));
                 if (!before[1].equals("exit " + now.exit())) {
                     lost.add(before[0] + ": was " + before[1] + " and is " + now);

@@ -128,6 +128,8 @@ class KeptConversationsTest {
                 if (recorded.format() == 227) {
                     // That verdict rested on four code reviews, which are now a kind of their own and not in this loop.
                     before.replace("summary", "Coding needs the most work.", "System design needs the most work.");
+                    // The upgrade ends a running review of five programs, which would have expired by the next morning.
+                    before.replace("Coding", "Passed 1 of 3", "Passed 1 of 4");
                 }
                 softly.assertThat(readiness(api, recorded))
                         .as("readiness at %s", moment.getKey())

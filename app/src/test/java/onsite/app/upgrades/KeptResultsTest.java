@@ -2,7 +2,6 @@ package onsite.app.upgrades;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
@@ -127,10 +126,8 @@ class KeptResultsTest {
     }
 
     private List<String> changedVotes(RecordedVersion recorded, Path home, Path content) throws Exception {
-        var votes = (ObjectNode) recorded.json("votes.json");
-        votes.properties().removeIf(vote -> vote.getKey().startsWith("/reviews/")); // their page needs the problems
         try (Server server = start(home, content)) {
-            return KeptFactsTest.changedVotes(new ApiClient(server), recorded.format(), votes);
+            return KeptFactsTest.changedVotes(new ApiClient(server), recorded.format(), recorded.json("votes.json"));
         }
     }
 

@@ -18,7 +18,6 @@ import onsite.exercise.Slug;
 /// @param type the class to write, such as `BoundedQueue`
 /// @param expectedMinutes the time that a prepared candidate needs
 /// @param statement Markdown
-/// @param reviewStatement the same, worded for somebody who only reads a solution
 /// @param hints Markdown, from the smallest to the one that names the technique; may be empty
 /// @param starter the starter code, which is part of the statement
 /// @param given sources that are compiled with the submission, by file name
@@ -38,7 +37,6 @@ public record Kata(
         KnownSignature knownAs,
         List<Program> programs,
         String statement,
-        String reviewStatement,
         List<String> hints,
         String starter,
         Map<String, String> given,
@@ -73,7 +71,6 @@ public record Kata(
                 knownAs.withShortConstructor(KataReader.translated(knownAs.shortConstructor(), other)),
                 programs,
                 statement,
-                reviewStatement,
                 hints,
                 folder.read("starter." + other.extension()),
                 Map.of(),
@@ -104,7 +101,6 @@ public record Kata(
                 knownAs,
                 programs,
                 statement,
-                reviewStatement,
                 hints,
                 starter,
                 given,

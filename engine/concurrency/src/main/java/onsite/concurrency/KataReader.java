@@ -44,7 +44,6 @@ final class KataReader {
             Optional<YamlValue> promises,
             Optional<YamlValue> words,
             List<String> hints,
-            Optional<YamlValue> reviewWording,
             List<TestProgramSpec> programs) {
         TestProgramSpec.Shared shared(String statement) {
             return new TestProgramSpec.Shared(
@@ -53,18 +52,6 @@ final class KataReader {
                             .orElse(ViolatedGuaranteeFinder.NONE)
                             .withCrashes(statement),
                     words.map(OutputWordDescriptions::read).orElse(OutputWordDescriptions.NONE));
-        }
-
-        String rewordedForReview(String statement) {
-            String text = statement;
-            for (var entry :
-                    reviewWording.flatMap(YamlValue::entries).orElse(Map.of()).entrySet()) {
-                if (!statement.contains(entry.getKey())) {
-                    entry.getValue().mistake("the statement doesn't say \"" + entry.getKey() + "\": quote it exactly");
-                }
-                text = text.replace(entry.getKey(), entry.getValue().text().orElse(""));
-            }
-            return text;
         }
 
         KnownSignature knownSignature(TestProgramSpec.Shared shared) {
@@ -135,7 +122,6 @@ final class KataReader {
                     kata.knownSignature(shared),
                     TestProgramSpec.programs(kata.programs, Language.JAVA, shared),
                     statement,
-                    kata.rewordedForReview(statement),
                     kata.hints,
                     starter.group(1),
                     given,

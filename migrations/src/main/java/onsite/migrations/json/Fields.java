@@ -9,7 +9,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.exercise.text.HumanFormat;
@@ -108,11 +107,6 @@ public final class Fields {
     /// @throws IllegalArgumentException unless the field's text is a JSON object
     public Fields object(String name) {
         return set(name, Json.object(take(name)).orElseThrow(() -> new IllegalArgumentException(name + " is damaged")));
-    }
-
-    /// A record whose fields stood beside the others.
-    public Fields nested(String name, UnaryOperator<Fields> fields) {
-        return set(name, fields.apply(new Fields(unread)).json());
     }
 
     /// A map of all other fields.

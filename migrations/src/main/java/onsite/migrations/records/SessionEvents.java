@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import onsite.catalog.file.Sha256Builder;
 import onsite.codebase.assisted.TestRun;
 import onsite.codebase.assisted.round.HiddenTestReplay;
@@ -14,16 +13,14 @@ import onsite.migrations.json.Fields;
 import onsite.migrations.json.Journal;
 import onsite.migrations.json.Json;
 
-/// Converts the events of code reviews, assisted rounds and drills. An event that no version could read is dropped.
+/// Converts the events of pull requests, assisted rounds and drills. An event that no version could read is dropped.
 public final class SessionEvents {
     private SessionEvents() {}
 
     public static void convert(Journal journal) {
         for (List<Journal.Entry> events : journal.sessions("code-review").values()) {
-            boolean isPullRequest =
-                    events.getFirst().body().at("/fields/slug").asText().equals("changes");
-            convert(journal, events, isPullRequest ? SessionEvents::pullRequest : SessionEvents::review);
-            if (isPullRequest) {
+            if (events.getFirst().body().at("/fields/slug").asText().equals("changes")) {
+                convert(journal, events, SessionEvents::pullRequest);
                 events.forEach(event -> journal.changeKind(event, "pull-request"));
             }
         }
@@ -45,25 +42,6 @@ public final class SessionEvents {
                                     () -> convert.apply(fields).json())
                             .ifPresentOrElse(json -> journal.replace(event, json), () -> journal.delete(event)));
         }
-    }
-
-    private static Fields review(Map<String, String> fields) {
-        Fields event = Fields.event(fields, "do");
-        UnaryOperator<Fields> run =
-                it -> it.texts("input", "expected", "theirs").flags("fails").texts("message", "bug", "order");
-        return switch (event.type()) {
-            case "Begin" -> event.texts("slug", "round");
-            case "Program" ->
-                event.nested(
-                        "program",
-                        it -> it.texts("exercise", "name", "language", "source", "flaw", "about", "evidence"));
-            case "Try" -> event.nested("run", run);
-            case "Answer" ->
-                event.texts("claim", "growth", "best", "bound", "fix").nested("run", run);
-            case "Repair" -> event.texts("source", "verdict").flags("compiles").nested("run", run);
-            case "Next", "End" -> event;
-            default -> throw new IllegalArgumentException(event.type());
-        };
     }
 
     private static Fields pullRequest(Map<String, String> fields) {

@@ -1,7 +1,5 @@
 package onsite.migrations.records;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import onsite.coach.session.TimedEvent;
 import onsite.exercise.ExerciseId;
@@ -10,18 +8,14 @@ import onsite.migrations.json.Database;
 import onsite.migrations.json.Journal;
 import onsite.migrations.json.Json;
 
-/// Stores the scores of finished code reviews, assisted rounds and drill conversations. Before format 227, their pages
+/// Stores the scores of finished assisted rounds and drill conversations. Before format 227, their pages
 /// computed them. It reads the events as [SessionEvents] leaves them.
 public record SessionScores(Journal journal, Exercises exercises) {
     private static final String KIND = "session-score";
 
     public void store() {
-        store("code-review", "reviews:", "slug");
         store("assisted", "assisted:", "slug");
         store("shift", "", "exercise");
-        for (String review : journal.sessions("code-review").keySet()) {
-            journal.entries(KIND, review).forEach(score -> journal.rewrite(score, this::nameRows));
-        }
     }
 
     /// @param field of the first event, which gives the exercise's id together with the prefix
@@ -38,15 +32,5 @@ public record SessionScores(Journal journal, Exercises exercises) {
                                 KIND, id, Json.write(score), events.getLast().at()));
             }
         });
-    }
-
-    /// A review's rows had the id of each program's exercise in place of a name.
-    private void nameRows(ObjectNode score) {
-        for (JsonNode each : score.path("rows")) {
-            if (each instanceof ObjectNode row) {
-                ExerciseId id = ExerciseId.of(row.path("name").asText());
-                row.put("name", exercises.name(id).orElse(id.slug().text()));
-            }
-        }
     }
 }

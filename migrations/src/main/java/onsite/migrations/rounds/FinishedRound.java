@@ -13,6 +13,8 @@ import onsite.migrations.designs.DesignRecord;
 import onsite.migrations.json.Database;
 import onsite.migrations.json.Journal;
 import onsite.migrations.json.Json;
+import onsite.migrations.reviews.ProgramReviewConversion;
+import onsite.migrations.reviews.ProgramReviewConversion.OldExercise;
 
 /// Looks up what the journal and the content have about a finished round, beside its events.
 record FinishedRound(Journal journal, Exercises exercises, OldRound round) {
@@ -73,7 +75,10 @@ record FinishedRound(Journal journal, Exercises exercises, OldRound round) {
         ExerciseId id = item.exercise();
         return id.isPasted()
                 ? Optional.empty()
-                : Optional.of(exercises.name(id).orElse(id.slug().text()));
+                : Optional.of(ProgramReviewConversion.exercise(id)
+                        .map(OldExercise::name)
+                        .or(() -> exercises.name(id))
+                        .orElse(id.slug().text()));
     }
 
     /// `story` or `project`; empty for other questions and exercises.

@@ -17,6 +17,8 @@ import onsite.interviewer.Topic;
 import onsite.migrations.Exercises;
 import onsite.migrations.json.Journal;
 import onsite.migrations.records.Remark;
+import onsite.migrations.reviews.ProgramReviewConversion;
+import onsite.migrations.reviews.ProgramReviewConversion.OldExercise;
 import onsite.migrations.rounds.CodingEvidence.Tested;
 
 /// The part of an exercise's conversation that an earlier version held without storing its words.
@@ -69,7 +71,9 @@ record OldConversation(Journal journal, Exercises exercises, OldRound round, Old
 
     /// A bug report is the whole question. Other exercises with a page of their own open with a summary.
     private SaidLine question() {
-        Optional<String> text = exercises.text(item.exercise());
+        Optional<String> text = ProgramReviewConversion.exercise(item.exercise())
+                .map(OldExercise::text)
+                .or(() -> exercises.text(item.exercise()));
         boolean hasOwnPage = text.isPresent() && !item.isQuestion();
         String asks = text.orElse("This question is no longer in Onsite.");
         String words =

@@ -28,7 +28,7 @@ enum WritingPlace {
     APPLICATION("application-form-", "#notes", WritingPlace::applying),
     EMAIL("sent-", "#text", visit -> applying(visit) + "/write/status"),
     CACHE_PATTERN("attempt-", "#code", at("/systems/distributed-cache/patterns/counter")),
-    REPAIR("repair-", "textarea.reviewed", WritingPlace::repairing),
+    REPAIR("repair-", "details[open] > textarea", WritingPlace::repairing),
     POSTMORTEM("postmortem-form-", "#write-cause", WritingPlace::afterAShift);
 
     /// Stands for a prefix that depends on the exercise.
@@ -117,17 +117,14 @@ enum WritingPlace {
     }
 
     private static String repairing(Visit visit) {
-        Page page =
-                visit.open(visit.post("/reviews/problems", "language=python")).page();
-        visit.button("Merge it").click();
-        Locator repair = page.getByText("Repair it");
-        assertThat(visit.button("Next program")).isVisible();
-        while (repair.count() == 0) { // some programs are correct
-            visit.button("Next program").click();
-            visit.button("Merge it").click();
-            assertThat(page.locator(".deciding button[name=number]")).isVisible();
-        }
-        return path(page) + "?open=repair";
+        Page page = visit.open(visit.post("/reviews/changes", "language=python")).page();
+        page.locator("tr.added .ln a").first().click();
+        page.locator("#comment-text").fill("Is this right?");
+        page.getByLabel("This blocks the merge").check();
+        visit.button("Save the comment").click();
+        page.getByText("Prove it with a fix").click();
+        assertThat(visit.button("Test my fix")).isVisible();
+        return path(page) + "?" + URI.create(page.url()).getRawQuery();
     }
 
     private static String afterAShift(Visit visit) {

@@ -254,7 +254,7 @@ record ChangeActions(AppContext app, SessionRunner<ChangeEvent, ChangeRound> run
     }
 
     private <T> T prove(ChangeReview review, Proof<T> proof) {
-        ExerciseId exercise = ExerciseRegistry.CHANGE_REVIEWS;
+        ExerciseId exercise = ExerciseRegistry.CODE_REVIEW;
         var grader = new PauseRetryingGrader(app.submissions().grader(exercise), Clock.systemUTC());
         try {
             return proof.run(new CommentProver(review.change(), exercise, grader));

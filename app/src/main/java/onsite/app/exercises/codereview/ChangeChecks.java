@@ -30,7 +30,7 @@ final class ChangeChecks {
                             content.resolve(ChangeCatalog.FOLDER).resolve(slug), ChangeChecks.class);
                     checks.add(new ContentCheckTask(
                             "change:" + slug,
-                            Optional.of(ExerciseRegistry.CHANGE_REVIEWS),
+                            Optional.of(ExerciseRegistry.CODE_REVIEW),
                             Optional.of(inputs),
                             _ -> check(editions, shared),
                             () -> {}));
@@ -45,7 +45,7 @@ final class ChangeChecks {
         for (PullRequest change : editions) {
             try {
                 var prover =
-                        new CommentProver(change, ExerciseRegistry.CHANGE_REVIEWS, new ChangeGrader(shared::runner));
+                        new CommentProver(change, ExerciseRegistry.CODE_REVIEW, new ChangeGrader(shared::runner));
                 mistakes.addAll(new ChangeCheck(prover).mistakes());
             } catch (CommentProver.NotRun e) {
                 mistakes.add("It can't be run in " + change.language().label() + ": " + e.getMessage());

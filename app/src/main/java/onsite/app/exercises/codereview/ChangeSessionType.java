@@ -3,6 +3,7 @@ package onsite.app.exercises.codereview;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -16,12 +17,16 @@ import onsite.app.platform.context.UserContext;
 import onsite.app.platform.context.Workspace;
 import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.registry.ExerciseRegistry;
+import onsite.app.platform.retired.RetiredPages;
 import onsite.app.platform.rounds.DebriefView;
 import onsite.app.platform.session.Session;
 import onsite.app.platform.session.SessionRunner;
 import onsite.app.platform.session.SessionStore;
 import onsite.app.platform.session.SessionType;
 import onsite.app.platform.session.SessionType.StartPage;
+import onsite.app.platform.store.JournalEntryKind;
+import onsite.app.platform.store.JournalEntryKind.Trait;
+import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.codebase.change.ChangeCatalog;
 import onsite.codebase.change.ChangeEvent;
@@ -32,12 +37,15 @@ import onsite.exercise.ExerciseInfo;
 import onsite.exercise.Language;
 
 /// Starts a round of pull requests, and shows each review and the debrief.
-record ChangeSessionType(AppContext app, Supplier<ChangeCatalog> catalog)
+public record ChangeSessionType(AppContext app, Supplier<ChangeCatalog> catalog)
         implements SessionType<ChangeEvent, ChangeRound> {
+    public static final JournalEntryKind<ChangeEvent> KIND =
+            JournalEntryKind.of("pull-request", ChangeEvent.class, Trait.COUNTED_BY_ID);
+
     static final SessionStore.Format<ChangeEvent, ChangeRound> FORMAT = new SessionStore.Format<>(
-            ExerciseRegistry.CHANGE_REVIEWS,
-            ReviewEntries.PULL_REQUESTS,
-            events -> ChangeRound.of(ExerciseRegistry.CHANGE_REVIEWS.slug(), events),
+            ExerciseRegistry.CODE_REVIEW,
+            KIND,
+            events -> ChangeRound.of(ExerciseRegistry.CODE_REVIEW.slug(), events),
             ChangeRound::score);
 
     /// Changes from this many recent rounds are drawn last.
@@ -58,13 +66,26 @@ record ChangeSessionType(AppContext app, Supplier<ChangeCatalog> catalog)
         return Optional.of(new StartPage<>(
                 "exercises/codereview/start",
                 over -> over.score().headline().getLast(),
-                (user, start) -> new CodeReviewStartView(start, CodeReviewSessionType.languages(app, user))));
+                (user, start) -> new CodeReviewStartView(
+                        start, languages(user), new RetiredPages(app).past(user, ExerciseRegistry.REVIEWS))));
+    }
+
+    /// The installed ones, the candidate's usual one first.
+    private List<Language> languages(UserContext user) {
+        Optional<Language> usual = user.usualLanguage();
+        return Language.CORE.stream()
+                .filter(it -> app.toolchains().apply(it).isPresent())
+                .sorted(Comparator.comparing(it -> !usual.equals(Optional.of(it))))
+                .toList();
     }
 
     @Override
     public Function<String, List<ChangeEvent>> begin(
             Context request, UserContext user, ExerciseInfo exercise, SessionStore<ChangeEvent, ChangeRound> sessions) {
-        Language language = CodeReviewSessionType.language(app, request, user);
+        Language language = Language.of(FormParams.field(request, "language"))
+                .filter(Language::isCore)
+                .or(() -> languages(user).stream().findFirst())
+                .orElse(Language.JAVA);
         Set<String> seen = sessions.all()
                 .map(session -> session.state().submitted())
                 .filter(reviews -> !reviews.isEmpty())
@@ -109,7 +130,7 @@ record ChangeSessionType(AppContext app, Supplier<ChangeCatalog> catalog)
     @Override
     public void showDebrief(
             Context request, UserContext user, Session<ChangeEvent, ChangeRound> session, Optional<String> onward) {
-        ExerciseInfo exercise = CodeReviewFeature.CHANGES;
+        ExerciseInfo exercise = CodeReviewFeature.EXERCISE;
         String mockRound = session.state().mockRound();
         var again = new DebriefView.Link("Review three more", ExerciseRegistry.address(exercise.id()), "");
         DebriefView measured = DebriefView.of(exercise.name(), session.score(), List.of(again));

@@ -1,20 +1,21 @@
 package onsite.app.exercises.codereview;
 
+import io.javalin.http.HttpStatus;
 import java.nio.file.Files;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.Feature;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.context.Workspace;
+import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.registry.ContentCheckTask;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.registry.ExercisesOfType;
 import onsite.app.platform.registry.LazyContent;
 import onsite.app.platform.registry.PracticeMenuPlacement;
+import onsite.app.platform.retired.RetiredPages;
 import onsite.app.platform.roundformats.ExerciseDraw;
 import onsite.app.platform.roundformats.Room;
 import onsite.app.platform.roundformats.RoundFormat;
@@ -27,81 +28,41 @@ import onsite.app.platform.store.Journal;
 import onsite.app.platform.submissions.SharedProgramRunner;
 import onsite.app.platform.web.Routes;
 import onsite.catalog.snapshot.LoadedContent;
-import onsite.coach.session.SessionScore;
-import onsite.coach.session.TimedEvent;
 import onsite.codebase.change.ChangeCatalog;
 import onsite.codebase.change.ChangeGrader;
 import onsite.codebase.change.ChangeRound;
-import onsite.concurrency.Kata;
-import onsite.concurrency.KataCatalog;
 import onsite.exercise.Difficulty;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.ExerciseInfo;
 import onsite.exercise.ExerciseTeaser;
 import onsite.exercise.Grader;
-import onsite.exercise.Problem;
-import onsite.exercise.Slug;
 import onsite.exercise.interview.RoundType;
 
 /// Registers code reviews as an exercise type.
 public final class CodeReviewFeature implements Feature {
-    static final String KIND = ExerciseRegistry.REVIEWS;
-    private static final int MINUTES = 10;
+    private static final String KIND = ExerciseRegistry.REVIEWS;
 
-    static final ExerciseInfo CHANGES = exercise(
-            ExerciseRegistry.CHANGE_REVIEWS.slug().text(),
-            ChangeRound.MINUTES,
-            "Review three pull requests",
-            "The tests pass. Would you merge it?",
-            "A colleague has opened three pull requests on backend services. Comment on their lines, and decide which can be merged.");
-
-    static final ExerciseInfo THREADS = exercise(
-            "threads",
-            MINUTES,
-            "Review five concurrent classes",
-            "It works on one thread. Does it work on two?",
-            "Five classes claim to be thread-safe. Which would you merge?");
-
-    private static final ExerciseInfo PROBLEMS = exercise(
-            "problems",
-            MINUTES,
-            "Review five solutions",
-            "It passes the examples. Is it done?",
-            "Five solutions pass their examples. Which would you merge?");
-
-    private final LazyContent<ReviewProgramPool> problems =
-            new LazyContent<>(content -> ReviewProgramPool.ofProblems(content.catalog(), content.root()));
-    private final LazyContent<SortedMap<Slug, Kata>> katas =
-            new LazyContent<>(content -> KataCatalog.read(content.root()).katas());
+    static final ExerciseInfo EXERCISE = new ExerciseInfo(
+                    ExerciseRegistry.CODE_REVIEW,
+                    "Review three pull requests",
+                    List.of("code review", "pull request"),
+                    Difficulty.MEDIUM,
+                    "Code reviews",
+                    List.of(),
+                    List.of(RoundType.CODE_REVIEW),
+                    Duration.ofMinutes(ChangeRound.MINUTES),
+                    Optional.empty(),
+                    "A colleague has opened three pull requests on backend services. Comment on their lines, and decide which can be merged.")
+            .with(new ExerciseTeaser("The tests pass. Would you merge it?", ""));
 
     private final LazyContent<ChangeCatalog> changes = new LazyContent<>(content -> ChangeCatalog.read(content.root()));
 
-    private static ExerciseInfo exercise(String slug, int minutes, String name, String question, String text) {
-        return new ExerciseInfo(
-                        new ExerciseId(KIND, new Slug(slug)),
-                        name,
-                        List.of("code review", "pull request", "Is it done?"),
-                        Difficulty.MEDIUM,
-                        "Code reviews",
-                        List.of(),
-                        List.of(RoundType.CODE_REVIEW),
-                        Duration.ofMinutes(minutes),
-                        Optional.empty(),
-                        text)
-                .with(new ExerciseTeaser(question, ""));
-    }
-
     @Override
     public ExercisesOfType exercisesOfType(LoadedContent content, Journal journal) {
-        List<ExerciseInfo> rounds = new ArrayList<>();
-        if (Files.exists(content.root().resolve(ChangeCatalog.FOLDER))) {
-            rounds.add(CHANGES);
-        }
-        if (Files.exists(content.root().resolve(ReviewProgramPool.FILE))) {
-            rounds.addAll(List.of(PROBLEMS, THREADS));
-        }
+        List<ExerciseInfo> exercises =
+                Files.exists(content.root().resolve(ChangeCatalog.FOLDER)) ? List.of(EXERCISE) : List.of();
         return new ExercisesOfType(
-                KIND, "Code reviews", () -> rounds, PracticeMenuPlacement.REVIEWS.inChapter("Code reviews"));
+                KIND, "Code reviews", () -> exercises, PracticeMenuPlacement.REVIEWS.inChapter("Code reviews"));
     }
 
     @Override
@@ -114,7 +75,7 @@ public final class CodeReviewFeature implements Feature {
                         RoundType.CODE_REVIEW,
                         RoundLength.ofExercise(ChangeRound.MINUTES + " min"))
                 .menu(50, "Code review")
-                .draw(new ExerciseDraw.Chosen(ExerciseRegistry::mockReview))
+                .draw(new ExerciseDraw.Chosen(_ -> EXERCISE.id()))
                 .room(room)
                 .rule(RoundRule.REPORTED)
                 .script(new CodeReviewScript())
@@ -124,39 +85,30 @@ public final class CodeReviewFeature implements Feature {
 
     @Override
     public Optional<Workspace> workspace(AppContext app, UserContext user, RoundState round, RoundExerciseState item) {
-        if (item.exercise().equals(CHANGES.id())) {
-            return changeRunner(app).workspace(user, item);
-        }
-        return item.exercise().is(KIND) ? runner(app).workspace(user, item) : Optional.empty();
+        return item.exercise().equals(EXERCISE.id())
+                ? runner(app).workspace(user, item)
+                : RetiredPages.workspace(user, item);
     }
 
-    @Override
-    public Optional<SessionScore> score(ExerciseId exercise, List<TimedEvent<String>> events, LoadedContent content) {
-        return exercise.is(KIND)
-                ? CodeReviewSessionType.format(exercise, id -> name(id, content))
-                        .scoreOf(events)
-                : Optional.empty();
-    }
-
-    /// Of the problem or the kata that a reviewed program solves.
-    private String name(ExerciseId id, LoadedContent content) {
-        Optional<String> name = id.is(ExerciseId.PROBLEM)
-                ? content.catalog().problem(id).map(Problem::name)
-                : Optional.ofNullable(katas.of(content).get(id.slug())).map(Kata::name);
-        return name.orElse(id.slug().text());
-    }
-
+    /// Any other review is a retired one, and the start page lists those.
     @Override
     public Routes pages(AppContext app) {
         return routes -> {
-            changeRunner(app).addTo(routes);
             runner(app).addTo(routes);
+            routes.get(
+                    "/" + KIND + "/{slug}",
+                    request -> request.redirect(ExerciseRegistry.address(EXERCISE.id()), HttpStatus.SEE_OTHER));
+            routes.get("/" + KIND + "/{slug}/{id}", request -> {
+                if (!new RetiredPages(app).show(request)) {
+                    throw Refusals.notFound("No such attempt", "This attempt doesn't exist.");
+                }
+            });
         };
     }
 
     @Override
     public Optional<Grader> grader(ExerciseId exercise, LoadedContent content, SharedProgramRunner shared) {
-        return exercise.equals(CHANGES.id()) ? Optional.of(new ChangeGrader(shared::runner)) : Optional.empty();
+        return exercise.equals(EXERCISE.id()) ? Optional.of(new ChangeGrader(shared::runner)) : Optional.empty();
     }
 
     @Override
@@ -164,14 +116,8 @@ public final class CodeReviewFeature implements Feature {
         return ChangeChecks.of(content.root(), shared);
     }
 
-    private SessionRunner<?, ?> changeRunner(AppContext app) {
-        var reviews = new ChangeSessionType(app, () -> changes.of(app.content()));
-        return new SessionRunner<>(app, KIND, Optional.of(CHANGES.id().slug()), reviews);
-    }
-
     private SessionRunner<?, ?> runner(AppContext app) {
-        var reviews = new CodeReviewSessionType(
-                app, () -> problems.of(app.content()), () -> katas.of(app.content()), id -> name(id, app.content()));
-        return new SessionRunner<>(app, KIND, reviews);
+        var reviews = new ChangeSessionType(app, () -> changes.of(app.content()));
+        return new SessionRunner<>(app, KIND, Optional.of(EXERCISE.id().slug()), reviews);
     }
 }

@@ -3,7 +3,6 @@ package onsite.app.exercises.codereview;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.roundformats.InterviewScript;
 import onsite.catalog.snapshot.LoadedContent;
 import onsite.exercise.ExerciseId;
@@ -11,12 +10,9 @@ import onsite.exercise.InterviewerNotes.Question;
 import onsite.interviewer.Agenda;
 import onsite.interviewer.Brief;
 
-/// Briefs the interviewer on a code review. It has no hints, because any hint would tell which programs are flawed.
+/// Briefs the interviewer on a code review. It has no hints, because any hint would tell which changes have faults.
 final class CodeReviewScript implements InterviewScript {
     private static final String STATEMENT =
-            "Review five programs by a colleague. Merge each one, or show what's wrong with it.";
-
-    private static final String CHANGES_STATEMENT =
             "Review three pull requests by a colleague. Comment on their lines, and back up whatever blocks the merge.";
 
     private static final String APPROACH =
@@ -44,7 +40,7 @@ final class CodeReviewScript implements InterviewScript {
     @Override
     public Optional<Brief> brief(ExerciseId exercise, int stage, LoadedContent content) {
         return Optional.of(new Brief(
-                exercise.equals(ExerciseRegistry.CHANGE_REVIEWS) ? CHANGES_STATEMENT : STATEMENT,
+                STATEMENT,
                 Brief.numbered(FACTS),
                 APPROACH,
                 new TreeMap<>(),

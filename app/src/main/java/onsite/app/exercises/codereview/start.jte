@@ -8,7 +8,7 @@
   <section class="next" aria-labelledby="next">
     <div>
       <p class="eyebrow">Code review <span>${start.exercise().minutes()} min</span></p>
-      <h1 id="next">${view.changes() ? "Would you merge it?" : "Is it done?"}</h1>
+      <h1 id="next">Would you merge it?</h1>
       <p>${start.exercise().text()}</p>
       <form class="row" method="post">
         @if(start.open().isPresent())<a class="button primary big" href="${start.open().get().address()}">Continue</a>@endif
@@ -23,21 +23,12 @@
   <section aria-labelledby="how">
     <div class="list-head"><h2 id="how">How it works</h2></div>
     <ul class="steps">
-      @if(view.changes())
       <li><b>Read the diff.</b> Any of the three can be right, but not all of them.</li>
       <li><b>Comment on lines,</b> and mark what blocks the merge. If code is missing, comment where it belongs. Blocking the merge over code that's right costs points, and other comments are free.</li>
       <li><b>Back up each blocking comment</b> with an input or a fix. Or have a model or a friend check your words afterward.</li>
-      @elseif(view.threads())
-      <li><b>Read a colleague's code.</b> About one program in three is right.</li>
-      <li><b>Merge it, or fix it.</b> A fix that passes every test proves that you found the bug. Change as little as you can.</li>
-      <li><b>See it break.</b> Onsite shows you the thread interleaving that breaks it.</li>
-      @else
-      <li><b>Read a colleague's code.</b> About one program in three is right.</li>
-      <li><b>Merge it, or prove your point.</b> Give an input that it gets wrong, or state its time complexity.</li>
-      <li><b>Repair it.</b> Change as little as you can.</li>
-      @endif
     </ul>
   </section>
   @template.platform.session.past(start = start)
+  @template.platform.retired.past(links = view.retired())
 </div>
 `)

@@ -13,6 +13,7 @@ import onsite.app.platform.context.Workspace;
 import onsite.app.platform.pasted.PastedDesign;
 import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.registry.ExerciseRegistry;
+import onsite.app.platform.retired.RetiredPages;
 import onsite.app.platform.roundformats.Room;
 import onsite.app.platform.rounds.InterviewLoopState;
 import onsite.app.platform.rounds.RoundExerciseState;
@@ -160,6 +161,7 @@ public record MockUserContext(MockContext mocks, UserContext user, MockSessionSe
         }
         return exercise(item)
                 .map(ExerciseInfo::name)
+                .or(() -> RetiredPages.title(user, item))
                 .orElse(item.exercise().slug().text());
     }
 

@@ -101,11 +101,9 @@ public record RoundExercisePicker(InterviewContent content, UserContext user, Ra
     public static Stream<ExerciseInfo> askable(ExerciseRegistry all, Set<Language> languages) {
         ExerciseRegistry suitable = all.in(languages, _ -> false);
         boolean debuggable = suitable.ours().anyMatch(RoundExercisePicker::isForDebugging);
-        ExerciseId review = all.mockReview();
         return suitable.ours()
                 .filter(exercise -> !all.hasHandsOnVersion(exercise.id()))
                 .filter(exercise -> !exercise.isBrief())
-                .filter(it -> !it.id().is(ExerciseRegistry.REVIEWS) || it.id().equals(review))
                 .map(exercise -> debuggable ? withoutDebugging(exercise) : exercise);
     }
 

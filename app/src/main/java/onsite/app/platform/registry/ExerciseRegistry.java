@@ -31,9 +31,8 @@ public final class ExerciseRegistry {
     /// The type id of code review rounds.
     public static final String REVIEWS = "reviews";
 
-    /// The code reviews that mock rounds use. With concurrent classes, guessing succeeds too often.
-    public static final ExerciseId SOLUTION_REVIEWS = new ExerciseId(REVIEWS, new Slug("problems"));
-    public static final ExerciseId CHANGE_REVIEWS = new ExerciseId(REVIEWS, new Slug("changes"));
+    /// The only exercise of that type. It draws other pull requests each time.
+    public static final ExerciseId CODE_REVIEW = new ExerciseId(REVIEWS, new Slug("changes"));
 
     /// The type id of object designs.
     public static final String OBJECT = "object";
@@ -187,11 +186,6 @@ public final class ExerciseRegistry {
         return designs.keySet().stream()
                 .map(id -> ExerciseStage.question(id.slug()))
                 .collect(Collectors.toSet());
-    }
-
-    /// The review that mock rounds ask for: pull requests, if the content has any.
-    public ExerciseId mockReview() {
-        return find(CHANGE_REVIEWS).isPresent() ? CHANGE_REVIEWS : SOLUTION_REVIEWS;
     }
 
     /// Empty if the exercise doesn't exist, or no longer does.

@@ -79,8 +79,19 @@ public record RetiredPages(AppContext app) {
 
     /// The work in the session that a mock round opened; empty unless that is a retired one.
     public static Optional<Workspace> workspace(UserContext user, RoundExerciseState item) {
-        return find(user, item.room().substring(item.room().lastIndexOf('/') + 1))
+        return openedBy(user, item)
                 .map(entry -> new Workspace.InSession(List.of(), 1, entry.body().work(), Optional.of(entry.at())));
+    }
+
+    /// Empty unless the session that a mock round opened is a retired one.
+    public static Optional<String> title(UserContext user, RoundExerciseState item) {
+        return openedBy(user, item).map(entry -> entry.body().title());
+    }
+
+    private static Optional<JournalEntry<RetiredSession>> openedBy(UserContext user, RoundExerciseState item) {
+        return item.room().isEmpty()
+                ? Optional.empty()
+                : find(user, item.room().substring(item.room().lastIndexOf('/') + 1));
     }
 
     private static Optional<JournalEntry<RetiredSession>> find(UserContext user, String id) {

@@ -1,8 +1,8 @@
 @import onsite.app.platform.retired.RetiredPages
 @param java.util.List<RetiredPages.Link> links
 @if(!links.isEmpty())
-<aside aria-labelledby="retired">
-  <div class="list-head"><h2 id="retired">From earlier versions</h2></div>
+<aside aria-labelledby="retired-sessions">
+  <div class="list-head"><h2 id="retired-sessions">From earlier versions</h2></div>
   <ul class="shortcuts">
     @for(var link : links)
     <li>

@@ -14,7 +14,6 @@ public enum LinkedKind implements KebabCaseEnum {
     SIGNATURE,
     NEGOTIATION,
     DESIGN_INTERVIEW,
-    CODE_REVIEW,
     PULL_REQUEST,
     RETIRED,
     ASSISTED,

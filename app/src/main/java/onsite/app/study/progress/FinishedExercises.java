@@ -63,7 +63,7 @@ public record FinishedExercises(ExercisesOfType type, List<ExerciseInfo> exercis
             case ExerciseRegistry.LEVELS -> noun("task with levels", "tasks with levels");
             case ExerciseRegistry.INTEGRATION -> noun("API integration", "API integrations");
             case ExerciseRegistry.ASSISTED -> noun("task with an assistant", "tasks with an assistant");
-            case ExerciseRegistry.REVIEWS -> noun("kind of code review", "kinds of code review");
+            case ExerciseRegistry.REVIEWS -> noun("code review", "code reviews");
             case ExerciseRegistry.SQL -> noun("SQL exercise", "SQL exercises");
             case ExerciseRegistry.KATA -> noun("concurrency kata", "concurrency katas");
             case ExerciseRegistry.LAB -> noun("lab", "labs");

@@ -22,7 +22,7 @@ record UnseenExercises(
     int count(RoundType type) {
         List<ExerciseInfo> fitting = fitting(type);
         if (fitting.stream().anyMatch(each -> each.id().is(ExerciseRegistry.REVIEWS))) {
-            return Integer.MAX_VALUE; // each review draws other programs
+            return Integer.MAX_VALUE; // each review draws other pull requests
         }
         // People should prepare their stories, so only a round uses up such a question.
         boolean mayRehearse = InterviewSkillArea.of(type) == InterviewSkillArea.BEHAVIORAL;

@@ -20,12 +20,14 @@ import onsite.app.Route;
 import onsite.app.TestGroup;
 import onsite.app.exercises.incident.ShiftEntries;
 import onsite.app.platform.cards.CardPicture;
+import onsite.app.platform.retired.RetiredPages;
 import onsite.app.platform.rounds.Transcript;
 import onsite.app.platform.rounds.TranscriptStore;
 import onsite.app.platform.session.SessionEventLog;
 import onsite.app.platform.store.SubmissionId;
 import onsite.app.platform.web.Member;
 import onsite.app.platform.web.Role;
+import onsite.coach.session.RetiredSession;
 import onsite.coach.session.TimedEvent;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Judgement;
@@ -141,7 +143,7 @@ final class Belongings {
                         "/lab", "unique-ids",
                         "/object", "parking-lot",
                         "/questions", "lost-increments",
-                        "/reviews", "problems",
+                        "/reviews", "changes",
                         "/squash", "bank-import",
                         "/systems", "url-shortener")
                 .forEach((start, slug) -> common(start + "/{slug}", slug));
@@ -219,7 +221,11 @@ final class Belongings {
         String pasted = send("/pasted-designs", Map.of("text", PRIVATE));
         own("/pasted-designs/{id}", pasted.replace("/design/", "/pasted-designs/"));
         own("/assisted/{slug}/{id}", send("/assisted/payouts", Map.of()));
-        own("/reviews/{slug}/{id}", send("/reviews/problems", Map.of("language", "python")));
+        SubmissionId retired = nextId();
+        var review = new RetiredSession(
+                ExerciseId.of("reviews:problems"), PRIVATE, "", Instant.now(), List.of(), List.of());
+        group.store().journal(member.person()).entries(RetiredPages.KIND).put(retired.text(), review, Instant.now());
+        own("/reviews/{slug}/{id}", "/reviews/problems/" + retired);
         own("/reviews/changes/{id}", send("/reviews/changes", Map.of("language", "python")));
         own("/drill/{slug}/{id}", send("/drill/every-other-customer", Map.of("talk", "1")));
 

@@ -33,7 +33,7 @@ import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.store.SessionId;
 import onsite.app.platform.web.Markdown;
 import onsite.catalog.snapshot.LoadedContent;
-import onsite.codebase.review.ReviewRound;
+import onsite.codebase.change.ChangeRound;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.RoundType;
@@ -343,9 +343,8 @@ class InterviewContractTest {
                 assertThat(Jsoup.parse(page(room)).select("#facts").text()).containsPattern("Hints \\d");
             } else {
                 assertThat(press("probe")).contains(probe);
-                for (int number = 0; number < ReviewRound.SIZE; number++) {
-                    post(room + "/answer", Map.of("number", String.valueOf(number), "claim", "merge"));
-                    post(room + "/next", Map.of("number", String.valueOf(number)));
+                for (int number = 0; number < ChangeRound.SIZE; number++) {
+                    post(room + "/submit", Map.of("number", String.valueOf(number)));
                 }
             }
         }

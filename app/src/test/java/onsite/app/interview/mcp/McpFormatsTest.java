@@ -34,7 +34,7 @@ import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.store.SessionId;
 import onsite.catalog.snapshot.LoadedContent;
 import onsite.coach.memory.StudyDay;
-import onsite.codebase.review.ReviewRound;
+import onsite.codebase.change.ChangeRound;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.RoundType;
@@ -297,9 +297,8 @@ class McpFormatsTest {
                     post(room + move, Map.of());
                 }
             } else if (!room.isEmpty()) {
-                for (int number = 0; number < ReviewRound.SIZE; number++) {
-                    post(room + "/answer", Map.of("number", String.valueOf(number), "claim", "merge"));
-                    post(room + "/next", Map.of("number", String.valueOf(number)));
+                for (int number = 0; number < ChangeRound.SIZE; number++) {
+                    post(room + "/submit", Map.of("number", String.valueOf(number)));
                 }
             }
         }

@@ -60,7 +60,6 @@ final class SessionContractTest {
     private static final Map<String, String> ANY_FORM = Map.ofEntries(
             Map.entry("text", "Too late"),
             Map.entry("number", "3"),
-            Map.entry("claim", "merge"),
             Map.entry("id", "writes"),
             Map.entry("step", "design"),
             Map.entry("stage", "1"),
@@ -334,7 +333,10 @@ final class SessionContractTest {
 
     /// The URLs of all forms of a session, except the one in a design's debrief that starts another session.
     private static List<String> forms(SessionScript type, String room) {
-        String prefix = "/" + type.exercise().kind() + "/{slug}/{id}";
+        String start = type == SessionScript.CODE_REVIEW
+                ? type.startPage()
+                : "/" + type.exercise().kind() + "/{slug}";
+        String prefix = start + "/{id}";
         return Route.all(server).stream()
                 .filter(route -> !route.reads()
                         && route.path().startsWith(prefix)

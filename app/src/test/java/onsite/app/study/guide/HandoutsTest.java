@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 class HandoutsTest {
     @Test
     void everyLinkNamesSomethingThatExists() throws IOException {
-        var known = new HashSet<>(List.of("/mocks", "/stories", "/reviews/problems"));
+        var known = new HashSet<>(List.of("/mocks", "/stories", "/reviews/changes"));
         CuratedProblemList.read(TestContent.ALL).forEach(list -> known.add("/problems?list=" + list.id()));
         TestContent.all()
                 .catalog()

@@ -78,7 +78,7 @@ class ListsTest {
     @Test
     void reviewsAndAssistedRoundsShareAList() throws Exception {
         assertThat(api.get("/practice/reviews").body())
-                .contains("/reviews/problems", "/reviews/threads", "/assisted/payouts");
+                .contains("/reviews/changes", "/assisted/payouts");
     }
 
     @Test

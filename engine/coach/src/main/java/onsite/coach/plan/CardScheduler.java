@@ -20,7 +20,7 @@ final class CardScheduler {
 
     private final DayAgenda agenda;
     private final StudyCalendar timeline;
-    private final CodeReviewRotation reading;
+    private final CodeReviewSchedule reading;
     private final Deque<ExerciseInfo> cards;
 
     /// The flashcard time deficit, in minutes.
@@ -29,7 +29,7 @@ final class CardScheduler {
     /// The minutes that today keeps for cards, whatever else wants them.
     private int held;
 
-    CardScheduler(DayAgenda agenda, StudyCalendar timeline, CodeReviewRotation reading, List<ExerciseInfo> cards) {
+    CardScheduler(DayAgenda agenda, StudyCalendar timeline, CodeReviewSchedule reading, List<ExerciseInfo> cards) {
         this.agenda = agenda;
         this.timeline = timeline;
         this.reading = reading;

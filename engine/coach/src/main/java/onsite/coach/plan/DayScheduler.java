@@ -50,7 +50,7 @@ final class DayScheduler {
     DayScheduler(
             DayAgenda agenda,
             MockSchedule mocks,
-            CodeReviewRotation reading,
+            CodeReviewSchedule reading,
             NewProblemQueue problems,
             List<ExerciseInfo> questions,
             Predicate<ExerciseInfo> isFavorite,

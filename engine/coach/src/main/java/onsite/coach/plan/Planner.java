@@ -46,7 +46,7 @@ public final class Planner {
     private final MockSchedule mocks;
     private final Lessons lessons;
     private final Set<RoundType> practiced;
-    private final List<ExerciseInfo> reading;
+    private final Optional<ExerciseInfo> reading;
 
     /// The review queue as of today. Each trial plan gets a copy.
     private final ReviewQueue reviews;
@@ -71,7 +71,7 @@ public final class Planner {
         this.lessons = catalog.lessons().without(history.past().keySet());
         this.reading = catalog.exercises().stream()
                 .filter(each -> shares.has(RoundType.CODE_REVIEW) && TimeEstimates.isCodeReview(each))
-                .toList();
+                .findFirst();
         // A few days are too few to repeat anything that the interview won't ask.
         this.reviews = new ReviewQueue(
                 catalog.exercises().stream()
@@ -277,7 +277,7 @@ public final class Planner {
                         practiced,
                         new NextInterviewNeeds(target)),
                 mocks,
-                new CodeReviewRotation(reading, history.past()),
+                new CodeReviewSchedule(reading, history.past()),
                 new NewProblemQueue(
                         problems,
                         catalog.paths(),

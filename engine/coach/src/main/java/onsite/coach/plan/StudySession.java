@@ -37,7 +37,7 @@ public record StudySession(
         NEW,
         /// An exercise that they did before, from an empty file.
         REVIEW,
-        /// A short round of reading other people's code, with new programs each time.
+        /// A code review, with new pull requests each time.
         READ,
         CARDS,
         /// Reading for an exercise or a mock round that follows it.

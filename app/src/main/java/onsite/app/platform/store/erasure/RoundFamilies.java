@@ -20,7 +20,6 @@ final class RoundFamilies {
     static final List<LinkedKind> KINDS = List.of(
             LinkedKind.SESSION,
             LinkedKind.DESIGN_INTERVIEW,
-            LinkedKind.CODE_REVIEW,
             LinkedKind.PULL_REQUEST,
             LinkedKind.RETIRED,
             LinkedKind.ASSISTED,
