@@ -39,6 +39,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 class KeptConversationsTest {
     private static final TimeZone ZONE = TimeZone.getDefault();
 
+    /// All that was said in a running round of format 226. The upgrade ends that round, and a debrief shows no
+    /// conversation unless the candidate said something.
+    private static final List<String> ONLY_AN_OPENING =
+            List.of("Interviewer: Five solutions pass their examples. Which would you merge?");
+
     @TempDir
     private Path temp;
 
@@ -164,6 +169,8 @@ class KeptConversationsTest {
             default -> {
                 if (address.startsWith("/read/")) {
                     RecordedTranscript.checkFollowUps(softly, what, html, before);
+                } else if (before.equals(ONLY_AN_OPENING)) {
+                    softly.assertThat(html).as(what).contains("Review five solutions", "The code for ");
                 } else {
                     RecordedTranscript.check(softly, what, html, before);
                 }
