@@ -178,7 +178,10 @@ class InterviewContractTest {
                 workInTheSession();
             }
             String debrief = end();
-            assertThat(debrief).contains("/read/round/" + id, "The help you got");
+            assertThat(debrief).contains("/read/round/" + id);
+            assertThat(debrief.contains("The help you got"))
+                    .as("it lists the hint, if the exercise has any")
+                    .isEqualTo(!brief(1).orElseThrow().hints().isEmpty());
             assertThat(Jsoup.parse(debrief).select("#standing").text())
                     .as("after a hint")
                     .matches("That's a (yes|no|strong no)\\.|.* counts as a (yes|no), for the code alone\\.");
