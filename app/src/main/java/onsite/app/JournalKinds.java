@@ -5,7 +5,7 @@ import onsite.app.career.applications.ApplicationEntries;
 import onsite.app.career.negotiation.NegotiationEntries;
 import onsite.app.career.offers.OfferEntries;
 import onsite.app.exercises.assisted.AssistedEntries;
-import onsite.app.exercises.codereview.ReviewEntries;
+import onsite.app.exercises.codereview.ChangeSessionType;
 import onsite.app.exercises.incident.ShiftEntries;
 import onsite.app.exercises.systemdesign.DesignEntries;
 import onsite.app.interview.loops.KeptDecision;
@@ -25,6 +25,7 @@ import onsite.app.platform.pasted.PastedQuestion;
 import onsite.app.platform.problemlists.PersonalList;
 import onsite.app.platform.registry.CustomExercise;
 import onsite.app.platform.registry.ExerciseNote;
+import onsite.app.platform.retired.RetiredPages;
 import onsite.app.platform.rounds.DebriefStore;
 import onsite.app.platform.rounds.KeptMeasurement;
 import onsite.app.platform.rounds.MockEventLog;
@@ -57,6 +58,7 @@ public final class JournalKinds implements JournalSchema {
                 AssistedEntries.KIND,
                 CardDeckState.KIND,
                 CardPicture.KIND,
+                ChangeSessionType.KIND,
                 CodeSnapshots.KIND,
                 CustomCard.KIND,
                 CustomExercise.KIND,
@@ -86,8 +88,7 @@ public final class JournalKinds implements JournalSchema {
                 PracticeEntry.KIND,
                 PracticeEntryLog.CORRECTIONS,
                 DebriefStore.COACH,
-                ReviewEntries.KIND,
-                ReviewEntries.PULL_REQUESTS,
+                RetiredPages.KIND,
                 RoundEntries.LINES,
                 RoundEntries.SESSION_SCORE,
                 ShiftEntries.KIND,

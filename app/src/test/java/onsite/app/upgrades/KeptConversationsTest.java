@@ -39,6 +39,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 class KeptConversationsTest {
     private static final TimeZone ZONE = TimeZone.getDefault();
 
+    /// All that was said in a running round of format 226. The upgrade ends that round, and a debrief shows no
+    /// conversation unless the candidate said something.
+    private static final List<String> ONLY_AN_OPENING =
+            List.of("Interviewer: Five solutions pass their examples. Which would you merge?");
+
     @TempDir
     private Path temp;
 
@@ -128,6 +133,8 @@ class KeptConversationsTest {
                 if (recorded.format() == 227) {
                     // That verdict rested on four code reviews, which are now a kind of their own and not in this loop.
                     before.replace("summary", "Coding needs the most work.", "System design needs the most work.");
+                    // The upgrade ends a running review of five programs, which would have expired by the next morning.
+                    before.replace("Coding", "Passed 1 of 3", "Passed 1 of 4");
                 }
                 softly.assertThat(readiness(api, recorded))
                         .as("readiness at %s", moment.getKey())
@@ -162,6 +169,8 @@ class KeptConversationsTest {
             default -> {
                 if (address.startsWith("/read/")) {
                     RecordedTranscript.checkFollowUps(softly, what, html, before);
+                } else if (before.equals(ONLY_AN_OPENING)) {
+                    softly.assertThat(html).as(what).contains("Review five solutions", "The code for ");
                 } else {
                     RecordedTranscript.check(softly, what, html, before);
                 }

@@ -20,8 +20,8 @@ final class RoundFamilies {
     static final List<LinkedKind> KINDS = List.of(
             LinkedKind.SESSION,
             LinkedKind.DESIGN_INTERVIEW,
-            LinkedKind.CODE_REVIEW,
             LinkedKind.PULL_REQUEST,
+            LinkedKind.RETIRED,
             LinkedKind.ASSISTED,
             LinkedKind.SHIFT);
 
@@ -67,6 +67,9 @@ final class RoundFamilies {
 
     private static String name(EntryRow start) {
         JsonNode event = start.json();
+        if (start.kind().equals(LinkedKind.RETIRED.word())) {
+            return event.path("title").asText();
+        }
         if (!start.kind().equals(LinkedKind.SESSION.word())) {
             return Stream.of("design", "slug", "exercise")
                     .map(field -> event.path(field).asText())
