@@ -55,40 +55,26 @@ signals:
   - id: release
     decides: true
     when: {change: orders 42}
-    asks:
-      - What changed?
-      - Were there any deployments?
-      - How is the price computed?
+    asks: What changed?
     says: Yesterday's release of orders computes the discount as "discount / 100 * cents", all in integers. It also came with a migration.
   - id: schema
     decides: true
     when: {sql: RENAME COLUMN, of: schema_history, query: SELECT * FROM schema_history}
-    asks:
-      - Is it safe to roll back?
-      - Was there a migration?
-      - Did the schema change?
+    asks: Is it safe to roll back?
     says: The migration renamed the column "total" of orders to "cents". Release 41 still writes to "total".
   - id: complaints
     decides: true
     when: {log: on the page, of: support}
-    asks:
-      - What do customers say?
-      - Which orders are affected?
-      - What do the logs say?
+    asks: What do customers say?
     says: There are no errors. About a third of the customers bought a tea that's 20% off, and all of them paid the full price.
   - id: waiting
     when: {change: orders 43}
-    asks:
-      - Is there a fix?
-      - What's in the next release?
-      - Can we roll forward?
+    asks: Is there a fix?
     says: Release 43 is built and tested. It replaces that line with one that multiplies first.
   - id: sale
     misleads: Lena entered the discounts wrong.
     when: {change: Start the autumn sale}
-    asks:
-      - Are the discounts right in the database?
-      - Does the catalog show the right price?
+    asks: Are the discounts right in the database?
     says: It began the moment that Lena set the discount of 80 teas to 20.
     but: The data is right, and the catalog shows it. Checkout just never had a discount to compute before.
 

@@ -41,35 +41,23 @@ signals:
       - {requests: POST /charges, of: payments, atLeast: 15}
       - {trace: orders call payments, atLeast: 4}
       - {log: Calling payments again, of: orders, atLeast: 30}
-    asks:
-      - How many requests does payments get?
-      - Can I see a trace?
-      - Are there retries?
-      - What do the logs say?
+    asks: How many requests does payments get?
     says: Customers place 6 orders a second, as on every lunch break, but payments gets about 24 requests. Each order calls it four times, without
       a pause.
   - id: setting
     decides: true
     when: {change: set retries of orders}
-    asks:
-      - What changed?
-      - Were there any deployments?
-      - How is the call to payments configured?
+    asks: What changed?
     says: Payments got a small release for tracing today. Nine days ago, orders began to retry three times. Its timeout is 1.2 seconds.
   - id: queue
     misleads: Payments is too small.
     when: {gauge: http.server.queued_requests, of: payments, atLeast: 30}
-    asks:
-      - How busy is payments?
-      - What are the threads of payments doing?
-      - Is there a queue?
+    asks: How busy is payments?
     says: Its five threads finish about 11 charges a second, and its queue is full. A request waits there for about four seconds.
     but: Eleven a second is plenty for six orders. It's working on requests whose callers gave up long ago.
   - id: bank
     misleads: The bank is still slow.
-    asks:
-      - Is the bank slow?
-      - How long do calls to the bank take?
+    asks: Is the bank slow?
     says: The bank took nearly 3 seconds for a moment. Since then, it has answered in 450 ms, as before.
     but: The bank only set it off. It recovered after six seconds.
 

@@ -50,41 +50,28 @@ signals:
   - id: queries
     decides: true
     when: {trace: FROM reviews WHERE product, atLeast: 4, slowerThan: 1000ms}
-    asks:
-      - Where does the time go?
-      - Can I see a trace?
-      - What does a slow request do?
+    asks: Where does the time go?
     says: One page runs 13 queries. The first one finds the teas, and then there's one for the rating of each tea. These 12
       take most of the time, and the rest is waiting for a thread or a connection.
   - id: plan
     decides: true
     when: {plan: SCAN reviews, query: "SELECT avg(stars) AS stars FROM reviews WHERE product = ?"}
-    asks:
-      - What's the query plan?
-      - Is there an index?
-      - Why is this query slow?
+    asks: What's the query plan?
     says: The plan says "SCAN reviews", so each of these queries reads the whole table. It had 1,000 rows this morning, and
       it has 14,000 now.
   - id: other-requests
-    asks:
-      - Is checkout slow, too?
-      - Which requests are slow?
+    asks: Is checkout slow, too?
     says: Only the pages of the catalog. Checkout is as fast as before.
   - id: release
     misleads: It's the new release.
     when: {change: catalog 17}
-    asks:
-      - What changed?
-      - Were there any deployments?
+    asks: What changed?
     says: Catalog 17 went out three minutes before your shift. It sorts the teas by price.
     but: It sorts 12 rows, which takes no time. And pages were still fast after it.
   - id: pool
     misleads: The pool is too small.
     when: {gauge: db.client.connection.used, of: catalog, atLeast: 8}
-    asks:
-      - How busy are the servers?
-      - How many connections are in use?
-      - How busy is the database?
+    asks: How busy are the servers?
     says: Catalog uses all eight of its connections, and the database is at 100%.
     but: The connections are busy reading reviews. More of them would share the same database.
 

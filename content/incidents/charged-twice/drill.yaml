@@ -53,34 +53,22 @@ signals:
     when:
       - {trace: payments POST /charges, atLeast: 2}
       - {sql: "|", of: having, atLeast: 2, query: "SELECT order_id, count(*) FROM charges GROUP BY order_id HAVING count(*) > 1"}
-    asks:
-      - Can I see a trace of such an order?
-      - What's in the table of charges?
-      - Did we really charge them twice?
+    asks: Can I see a trace of such an order?
     says: One order has two calls to payments. The first timed out after 800 ms, but payments went on and finished it. The table of
       charges has two rows for this order, with different references.
   - id: release
     decides: true
     when: {change: payments 9}
-    asks:
-      - What changed?
-      - Is there an idempotency key?
-      - Were there any deployments?
+    asks: What changed?
     says: Since two days ago, payments sends the bank a random reference with each request. It used to send the order number.
   - id: retries
     when: {log: Calling payments again, of: orders}
-    asks:
-      - What do the logs say?
-      - Are there retries?
-      - Is the bank slow?
+    asks: What do the logs say?
     says: There are only warnings. About one call in seven to the bank takes over a second, and orders then calls payments again. It has
       retried like that for months.
   - id: green
     misleads: Everything is green, so it's their bank.
-    asks:
-      - What's the error rate?
-      - Do checkouts fail?
-      - Are there duplicate orders?
+    asks: What's the error rate?
     says: Checkouts succeed, and each customer has exactly one order.
     but: A second charge is a successful request, too. No error rate can show it.
 

@@ -64,43 +64,30 @@ signals:
   - id: quiet-error
     decides: true
     when: {log: Expected one row, of: orders, atLeast: 3}
-    asks:
-      - Are there other errors?
-      - What do the logs say?
-      - What was the first error?
+    asks: Are there other errors?
     says: Hundreds of requests waited too long for a database connection. But it began with a different error. "Expected
       one row, but found none" appears twelve times, and twelve is also the number of connections.
   - id: pool
     decides: true
     when: {gauge: db.client.connection.used, of: orders, atLeast: 6}
-    asks:
-      - How many database connections are in use?
-      - Is the pool exhausted?
-      - What are the threads doing?
+    asks: How many database connections are in use?
     says: Both servers use six of six connections, but no query is running. The number climbed one step at a time, and never
       came down.
   - id: release
     decides: true
     when: {change: orders 42}
-    asks:
-      - What changed?
-      - Were there any deployments?
-      - What changed on Monday?
+    asks: What changed?
     says: Catalog got a release this morning. Orders got one on Monday evening that looks up advice for declined cards, and
       checkout broke for the first time on Tuesday.
   - id: payments
     misleads: Payments is down.
-    asks:
-      - Is payments up?
-      - How many requests does payments get?
+    asks: Is payments up?
     says: Payments has stopped getting requests.
     but: It has nothing to do, because orders fails before it asks for the money.
   - id: declined
     misleads: It's the banks.
     when: {log: call_your_bank, of: payments}
-    asks:
-      - Do banks decline more cards?
-      - Is the bank slow?
+    asks: Do banks decline more cards?
     says: The bank is as fast as ever, but it declined about one card in ten just before the outage. That's three times the usual
       share, and most have a new reason, "call_your_bank".
     but: A declined card is a normal answer, and doesn't stop other customers from paying.

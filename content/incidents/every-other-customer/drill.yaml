@@ -38,31 +38,21 @@ signals:
     when:
       - {requests: orders-2 failed, of: orders, atLeast: 30}
       - {log: API key is no longer valid, of: orders, atLeast: 3}
-    asks:
-      - Do the errors come from one server?
-      - What do the logs say?
-      - What do the failing requests have in common?
+    asks: Do the errors come from one server?
     says: Every error comes from orders-2. Payments answers it with 401, "This API key is no longer valid".
   - id: settings
     decides: true
     when: {settings: key=6, of: orders-2}
-    asks:
-      - How do the two servers differ?
-      - Which key does each server use?
-      - Can I compare their configuration?
+    asks: How do the two servers differ?
     says: They run the same release. Orders-1 has key 7, and orders-2 still has key 6.
   - id: rotation
     when: {change: set oldest-key of payments}
-    asks:
-      - What changed?
-      - Did anybody change a setting?
+    asks: What changed?
     says: Ines rolled out key 7 yesterday. Just before the errors began, she retired key 6, because it had leaked.
   - id: release
     misleads: It's this morning's release.
     when: {change: orders 42}
-    asks:
-      - Were there any deployments?
-      - What was in the last release?
+    asks: Were there any deployments?
     says: Orders 42 went out two hours ago. It changes the message for declined cards.
     but: Both servers run it, and one of them is fine.
 

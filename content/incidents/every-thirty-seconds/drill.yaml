@@ -56,34 +56,22 @@ signals:
     when:
       - {log: Cache miss, of: catalog, atLeast: 30}
       - {trace: catalog cache miss, slowerThan: 1500ms}
-    asks:
-      - What's the hit rate of the cache?
-      - What do the logs say?
-      - Can I see a trace?
-      - What happens during a spike?
+    asks: What's the hit rate of the cache?
     says: Between spikes, there are no cache misses at all. On every full and half minute, all 20 categories miss at once, and many
       of them several times.
   - id: release
     decides: true
     when: {change: catalog 18}
-    asks:
-      - What changed?
-      - Were there any deployments?
-      - How does the cache expire?
+    asks: What changed?
     says: The cache keeps pages for 30 seconds. Two days ago, a release made all pages show new prices at the same moment.
   - id: database
     misleads: The database is too small.
     when: {gauge: db.busy.percent, atLeast: 90}
-    asks:
-      - How busy is the database?
-      - Which query is slow?
+    asks: How busy is the database?
     says: It's at 100% during a spike, and nearly idle in between. Building one page takes about 300 ms, mostly for the bestsellers.
     but: It has time to spare on average. The work just arrives all at once.
   - id: job
-    asks:
-      - Is there a cron job?
-      - Is it garbage collection?
-      - Does the traffic come in waves?
+    asks: Is there a cron job?
     says: No job is running, the heap is small, and the traffic is steady.
 
 actions:

@@ -46,41 +46,29 @@ signals:
   - id: cut-off
     decides: true
     when: {trace: payments call bank SocketTimeoutException}
-    asks:
-      - Can I see a trace?
-      - How long do the failing calls take?
-      - Where does it fail?
+    asks: Can I see a trace?
     says: The call from payments to the bank ends with a timeout, always after about 300 ms. The calls that work take about 60 ms.
   - id: setting
     decides: true
     when:
       - {change: set timeout of payments}
       - {settings: timeout=300;, of: payments}
-    asks:
-      - Did anybody change a setting?
-      - What's the timeout?
-      - What changed?
+    asks: Did anybody change a setting?
     says: Fifty minutes ago, Jonas changed the timeout of payments from 3000 to 300. His note says "up to five minutes". Half an hour
       later, he released payments 9.
   - id: amounts
-    asks:
-      - What do the failing orders have in common?
-      - Which customers are affected?
+    asks: What do the failing orders have in common?
     says: Every failing order is a gift box, and costs more than 100 euros.
   - id: bank
     misleads: The bank is down.
     when: {log: Read timed out, of: payments}
-    asks:
-      - What do the logs say?
-      - Is the bank down?
+    asks: What do the logs say?
     says: Payments logs "The call to bank failed, Read timed out" about twice a second.
     but: The bank checks large amounts for 600 ms more, as it always has. We hang up first.
   - id: release
     misleads: It's the release of payments.
     when: {change: payments 9}
-    asks:
-      - Were there any deployments?
-      - What was in the last release?
+    asks: Were there any deployments?
     says: Payments 9 went out 20 minutes ago. It adds the amount to each trace.
     but: It doesn't touch the call to the bank.
 

@@ -44,33 +44,21 @@ signals:
     when:
       - {jobs: in a transaction}
       - {gauge: db.transaction.oldest, atLeast: 5}
-    asks:
-      - Who holds the lock?
-      - Are there long transactions?
-      - What else is running in the database?
-      - Are any jobs running?
+    asks: Who holds the lock?
     says: A job called "report" has had a transaction open since the errors began. It writes a row every second, and hasn't committed.
   - id: locked
     when:
       - {log: database is locked, of: orders}
       - {trace: INSERT INTO orders, slowerThan: 1500ms}
-    asks:
-      - What do the logs say?
-      - Can I see a trace?
-      - Which query is slow?
+    asks: What do the logs say?
     says: Reads take a millisecond. The INSERT into orders waits for two seconds, and fails with "database is locked".
   - id: load
-    asks:
-      - How busy is the database?
-      - Is the database overloaded?
+    asks: How busy is the database?
     says: It's nearly idle.
   - id: pool
     misleads: The pools are too small now.
     when: {change: set connections of orders}
-    asks:
-      - What changed?
-      - How many connections are in use?
-      - Were there any deployments?
+    asks: What changed?
     says: Jonas shrank the pools from eight to six this morning, and most of these connections are in use now.
     but: They're in use because each one waits for a lock. Six were plenty all day.
 

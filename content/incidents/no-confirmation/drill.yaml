@@ -46,34 +46,24 @@ signals:
     when:
       - {queue: '{"order"', atLeast: 10}
       - {log: wasn't sent, of: mailer, atLeast: 10}
-    asks:
-      - What's at the front of the queue?
-      - What do the mailer's logs say?
-      - Is it always the same message?
+    asks: What's at the front of the queue?
     says: The mailer fails on the same message twice a second, with a NumberFormatException. That message is JSON, and all the others look
       like "order=17". None of those has had an attempt.
   - id: release
     decides: true
     when: {change: mailer 6}
-    asks:
-      - What changed?
-      - Were there any deployments?
-      - Is there a dead-letter queue?
+    asks: What changed?
     says: Orders got a release this morning. Five days ago, the mailer stopped giving up on messages. It used to set them aside after a
       few attempts.
   - id: length
     misleads: The mailer can't keep up.
     when: {gauge: queue.length, atLeast: 30}
-    asks:
-      - How long is the queue?
-      - Is the mailer running?
+    asks: How long is the queue?
     says: The mailer is running, and the queue grows by about four messages a second.
     but: The mailer is nearly idle. It doesn't send too few messages; it sends none.
   - id: provider
     misleads: The mail provider is down again.
-    asks:
-      - Is the mail provider down?
-      - Do our calls to the provider fail?
+    asks: Is the mail provider down?
     says: We haven't had a successful call to the provider since this began.
     but: We haven't made any. The mailer fails before it calls.
 

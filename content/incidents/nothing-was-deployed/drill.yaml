@@ -37,34 +37,22 @@ signals:
     when:
       - {log: NotAfter, of: payments}
       - {trace: payments call bank SSLHandshakeException}
-    asks:
-      - What do the logs of payments say?
-      - Why does the call to the bank fail?
-      - Can I see a trace?
-      - Is it TLS?
+    asks: What do the logs of payments say?
     says: Payments logs an SSLHandshakeException, "Validity check failed, NotAfter", followed by the very second at which the errors
       began.
   - id: orders
     misleads: Payments is down.
     when: {log: The call to payments failed, of: orders}
-    asks:
-      - What do the logs say?
-      - What error do customers get?
-      - Is payments up?
+    asks: What do the logs say?
     says: Orders logs "The call to payments failed", with status 503.
     but: Payments is up, and answers at once. Its own log says why it refuses.
   - id: bank
     misleads: The bank is down.
-    asks:
-      - Is the bank down?
-      - Do we reach the bank?
-      - Has the bank told us anything?
+    asks: Is the bank down?
     says: No charge reaches the bank. Its status page is green, and it published a new certificate a month ago.
     but: It's our side that refuses to talk.
   - id: changes
-    asks:
-      - What changed?
-      - Were there any deployments?
+    asks: What changed?
     says: Nothing for 23 days.
 
 actions:

@@ -47,35 +47,22 @@ signals:
     when:
       - {threads: Suggestions.ask, of: catalog, atLeast: 12}
       - {trace: catalog call partner, slowerThan: 5000ms}
-    asks:
-      - What are the threads doing?
-      - Can I take a thread dump?
-      - Where does the time go?
-      - Can I see a trace?
+    asks: What are the threads doing?
     says: All 24 threads are in Suggestions.ask, reading from a socket. Each call to the partner takes 30 seconds.
   - id: release
     decides: true
     when: {change: catalog 17}
-    asks:
-      - What changed?
-      - Were there any deployments?
-      - Does the call have a timeout?
+    asks: What changed?
     says: The mailer got a release an hour ago. Four days ago, catalog began to call the partner with openStream, and no longer
       through our own client. The setting still says 300 ms.
   - id: busy
     misleads: It needs more threads.
     when: {gauge: http.server.active_requests, of: catalog, atLeast: 24}
-    asks:
-      - How busy is the server?
-      - What do the logs say?
-      - How much CPU does it use?
+    asks: How busy is the server?
     says: The log says "All threads are busy, and the queue is full". The CPU is nearly idle.
     but: The threads aren't working. They're waiting, and more of them would wait, too.
   - id: who
-    asks:
-      - Which pages are affected?
-      - Does checkout work?
-      - Who was affected first?
+    asks: Which pages are affected?
     says: At first, only pages of customers who are signed in. About ten seconds later, all of them. Checkout works.
 
 actions:

@@ -42,40 +42,27 @@ signals:
   - id: histogram
     decides: true
     when: {heap: RecentlyViewed$Strip, of: catalog, atLeast: 40}
-    asks:
-      - What's in the heap?
-      - Can I take a heap dump?
-      - Which objects are growing?
+    asks: What's in the heap?
     says: Byte arrays take nearly all of the heap. Between two histograms, the class RecentlyViewed.Strip grows by about eight
       objects a second, and each one holds 200 KB.
   - id: memory
     decides: true
     when: {gauge: jvm.memory.used, of: catalog, atLeast: 36}
-    asks:
-      - How much memory does it use?
-      - What does the memory graph look like?
-      - Does garbage collection free anything?
+    asks: How much memory does it use?
     says: The heap climbs in a straight line to its limit of 48 MB, and never comes down until the process dies.
   - id: release
     decides: true
     when: {change: catalog 17}
-    asks:
-      - What changed?
-      - Were there any deployments?
+    asks: What changed?
     says: Orders got a new message for declined cards today. Six days ago, catalog changed when it forgets what a visitor
       has viewed.
   - id: crash
     when: {log: OutOfMemoryError, of: catalog}
-    asks:
-      - What do the logs say?
-      - Why does it die?
-      - What's the last thing that it logs?
+    asks: What do the logs say?
     says: Its last line is "OutOfMemoryError, Java heap space". It starts again ten seconds later, and lasts about half a minute.
   - id: traffic
     misleads: The server is too small for the ad.
-    asks:
-      - Is there more traffic?
-      - Who are the visitors?
+    asks: Is there more traffic?
     says: There are three times as many page views since the ad, and nearly all visitors are new.
     but: The traffic is steady now. A server that's merely too small would level off, and this one keeps growing.
 

@@ -44,31 +44,20 @@ signals:
     when:
       - {client: monitor failed, atLeast: 30}
       - {log: status 404, of: monitor, atLeast: 3}
-    asks:
-      - What does the monitor check?
-      - Which requests fail?
-      - What do the logs say?
+    asks: What does the monitor check?
     says: The monitor loads /categories/20 once a second, and gets a 404. Nobody else asks for that page.
   - id: moved
     decides: true
     when: {change: Set up the Christmas page}
-    asks:
-      - What changed?
-      - Did anybody change data?
-      - Why is that page gone?
+    asks: What changed?
     says: Just before the alert, Lena moved the gift boxes from category 20 to 21. Catalog's last release was nine hours ago.
   - id: customers
-    asks:
-      - Are customers affected?
-      - Are orders coming in?
-      - Can I open the shop myself?
+    asks: Are customers affected?
     says: Pages load, and orders come in at the usual rate. No customer's request has failed.
   - id: release
     misleads: It's last night's release.
     when: {change: catalog 17}
-    asks:
-      - Were there any deployments?
-      - What was in the last release?
+    asks: Were there any deployments?
     says: Catalog 17 went out nine hours ago. It sorts the teas by price.
     but: The checks passed for nine hours after it.
 

@@ -45,33 +45,22 @@ signals:
   - id: client
     decides: true
     when: {client: 203.0.113.77, atLeast: 40}
-    asks:
-      - Who sends these requests?
-      - Can I see requests by client?
-      - Is it a bot?
+    asks: Who sends these requests?
     says: One address, 203.0.113.77, sends 70% of all requests. It does nothing but search, 14 times a second.
   - id: searches
     when: {requests: GET /search, atLeast: 8}
-    asks:
-      - Is there more traffic?
-      - Which requests are there more of?
-      - Which query is slow?
+    asks: Is there more traffic?
     says: Category pages and checkouts come at the usual rate. Searches went from almost none to 14 a second, and each one reads all reviews.
   - id: database
     misleads: We've outgrown our servers.
     when: {gauge: db.busy.percent, atLeast: 90}
-    asks:
-      - How busy is the database?
-      - How busy are the servers?
-      - What do the logs say?
+    asks: How busy is the database?
     says: The database is at 100%, and catalog has run out of connections and threads.
     but: Sales haven't grown at all. And more servers would share the same database.
   - id: release
     misleads: It's this afternoon's release.
     when: {change: catalog 17}
-    asks:
-      - What changed?
-      - Were there any deployments?
+    asks: What changed?
     says: Catalog 17 went out five hours ago. It rounds the ratings.
     but: Pages were fast for five hours after it.
 

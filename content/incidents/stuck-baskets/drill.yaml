@@ -42,34 +42,23 @@ signals:
   - id: deadlock
     decides: true
     when: {threads: Java-level deadlock, of: orders}
-    asks:
-      - What are the threads doing?
-      - Can I take a thread dump?
-      - What are they waiting for?
+    asks: What are the threads doing?
     says: All threads wait for a lock in Stock.reserve. The dump ends with "Found one Java-level deadlock". Two threads each hold
       the lock that the other one wants.
   - id: release
     decides: true
     when: {change: orders 42}
-    asks:
-      - What changed?
-      - Were there any deployments?
+    asks: What changed?
     says: Catalog got a release today. Eight days ago, orders began to reserve teas in the order of the basket, and no longer by id.
   - id: threads
     misleads: It needs more threads.
     when: {gauge: http.server.active_requests, of: orders, atLeast: 24}
-    asks:
-      - How busy are the servers?
-      - What do the logs say?
-      - How many threads are in use?
+    asks: How busy are the servers?
     says: The number of busy threads climbed steadily to 24 of 24 on both servers. Now the log says "All threads are busy".
     but: None of these threads ever finishes, so any number of them fills up.
   - id: warehouse
     misleads: The warehouse is too slow.
-    asks:
-      - Is the warehouse slow?
-      - Which baskets hang?
-      - Can I see a trace?
+    asks: Is the warehouse slow?
     says: The first baskets that hung had both rare teas. Their traces show at most one call to the warehouse, of 150 ms, and then nothing.
     but: The warehouse answered every call, and now it gets none.
 

@@ -11,21 +11,25 @@ let newest = 0;
 
 for (const part of document.querySelectorAll("[data-fresh]")) served.set(part, part.innerHTML);
 if (byId("signal-tabs")) tabs(byId("signal-tabs"));
-if (byId("talk-log")) new ResizeObserver(showLatest).observe(byId("talk-log"));
+new ResizeObserver(showLatest).observe(byId("shift-log"));
 fitAction();
-if (room.dataset.live) setTimeout(poll, PAUSE);
+setTimeout(poll, PAUSE);
+if (byId("session")) {
+  import("./live.js").then(({ tickClocks }) => tickClocks());
+  import("./room/room.js").then(({ joinSession }) => joinSession());
+}
 
 function showLatest() {
-  const log = byId("talk-log");
+  const log = byId("shift-log");
   if (log) log.scrollTop = log.scrollHeight;
 }
 
 async function poll() {
   try {
-    await load(address);
-    if (byId("offline")) byId("offline").hidden = true;
+    await load(`${address}?poll`);
+    byId("offline").hidden = true;
   } catch {
-    if (byId("offline")) byId("offline").hidden = false;
+    byId("offline").hidden = false;
   }
   setTimeout(poll, PAUSE);
 }
@@ -39,7 +43,7 @@ async function load(url, init) {
   document.title = page.title;
   for (const part of document.querySelectorAll("[data-fresh]")) refresh(part, page.getElementById(part.id));
   for (const list of document.querySelectorAll("[data-rows]")) refreshRows(list, page.getElementById(list.id));
-  refreshLog(page.getElementById("talk-log"));
+  refreshLog(page.getElementById("shift-log"));
   markPins();
   fitAction();
 }
@@ -67,11 +71,10 @@ function refreshRows(list, fresh) {
 
 /** Only adds lines, so that a screen reader reads each of them once. */
 function refreshLog(fresh) {
-  const log = byId("talk-log");
+  const log = byId("shift-log");
   if (!log || !fresh || fresh.children.length === log.children.length) return;
   const lines = [...fresh.children];
   [...log.children].forEach((line, i) => (line.className = lines[i]?.className ?? ""));
-  for (const form of log.querySelectorAll("form")) form.remove();
   log.append(...lines.slice(log.children.length));
   showLatest();
 }
@@ -121,6 +124,11 @@ document.addEventListener("click", async (event) => {
 
 document.addEventListener("submit", async (event) => {
   const form = event.target;
+  // A round's header ends the shift first, so that the candidate can name the cause.
+  if (form.dataset.ask) {
+    event.preventDefault();
+    byId(form.dataset.ask).showModal();
+  }
   if (!form.matches("[data-stays], [data-into]")) return;
   event.preventDefault();
   if (event.submitter?.ariaDisabled === "true") return;

@@ -7,7 +7,7 @@ let timer = setTimeout(poll);
 
 async function poll() {
   try {
-    const response = await fetch(location.pathname, { method: "POST", headers: { Accept: "text/html" }, body: new URLSearchParams({ line: "stay" }) });
+    const response = await fetch(location.pathname + location.search, { method: "POST", headers: { Accept: "text/html" }, body: new URLSearchParams({ line: "stay" }) });
     if (response.redirected) {
       location.replace(response.url);
       return;
@@ -21,4 +21,4 @@ async function poll() {
 }
 
 position.closest("section")?.addEventListener("submit", () => clearTimeout(timer));
-addEventListener("pagehide", () => fetch(location.pathname, { method: "POST", body: new URLSearchParams({ line: "away" }), keepalive: true }).catch(() => {}));
+addEventListener("pagehide", () => fetch(location.pathname + location.search, { method: "POST", body: new URLSearchParams({ line: "away" }), keepalive: true }).catch(() => {}));

@@ -93,7 +93,7 @@ public record CapacityPages(AppContext app, RunningShopRegistry shops) implement
 
     private void start(UserContext user, Context context) {
         ExerciseInfo exercise = CapacityFeature.exercise(capacity(user, context));
-        var view = DrillPages.start(app, user, shops, exercise, _ -> "Your runs");
+        var view = DrillPages.start(app, user, shops, exercise, ExerciseRegistry.address(exercise.id()), _ -> "Your runs");
         app.show(context, "exercises/incident/start", exercise.name(), Section.PRACTICE, view);
     }
 
@@ -107,7 +107,7 @@ public record CapacityPages(AppContext app, RunningShopRegistry shops) implement
                         user.person(),
                         id,
                         attempts,
-                        () -> attempts.begin(app.newId(), id, Optional.empty()),
+                        () -> attempts.begin(app.newId(), id, Optional.empty(), Optional.empty()),
                         (all, folder) -> all.start(capacity.scenario(), folder),
                         _ -> {}));
         new ShopStartForm(shops.line(), user.person(), id).handle(context, running, () -> start(user, context));
@@ -125,7 +125,7 @@ public record CapacityPages(AppContext app, RunningShopRegistry shops) implement
             var result = new CapacityView.Result(view, ExerciseRegistry.address(id), user.next(id));
             app.show(context, "exercises/incident/measured", capacity.title(), Section.PRACTICE, result);
         } else {
-            var failure = ShopFailedView.of(capacity.title(), id, attempt);
+            var failure = ShopFailedView.of(capacity.title(), id, attempt, Optional.empty());
             app.show(context, "exercises/incident/failed", capacity.title(), Section.PRACTICE, failure);
         }
     }

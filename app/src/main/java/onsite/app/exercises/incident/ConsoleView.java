@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
+import onsite.app.platform.context.RoundPanel;
 import onsite.exercise.text.HumanFormat;
 import onsite.incident.drill.UserJourney;
 import onsite.incident.live.LiveShop;
@@ -15,23 +17,26 @@ import onsite.incident.shift.ShiftEvent;
 ///
 /// @param panels empty while the shop starts
 /// @param folder with the log files
+/// @param round the clock and the interviewer of a mock round
 public record ConsoleView(
         OnCallShift shift,
         String address,
         List<ConsolePanelBuilder.Panel> panels,
         List<OperatorActionMenu> menus,
-        String folder) {
+        String folder,
+        Optional<RoundPanel> round) {
 
     public static final List<String> STEPS = List.of("Acknowledge", "Help customers", "Remove the cause", "Postmortem");
 
     /// An entry in the shift's event feed.
     public record Message(String who, String time, String text, boolean own) {}
 
-    static ConsoleView of(OnCallActions onCall) {
+    /// @param round only called once the shop is up
+    static ConsoleView of(OnCallActions onCall, Supplier<Optional<RoundPanel>> round) {
         OnCallShift shift = onCall.shift();
         String address = onCall.running().attempt().address();
         if (!shift.isReady()) {
-            return new ConsoleView(shift, address, List.of(), List.of(), "");
+            return new ConsoleView(shift, address, List.of(), List.of(), "", Optional.empty());
         }
         LiveShop shop = onCall.running().shop();
         return new ConsoleView(
@@ -41,7 +46,8 @@ public record ConsoleView(
                 OperatorActionMenu.all(shop.telemetry().servers().stream()
                         .map(server -> server.name())
                         .toList()),
-                shop.folder().toString());
+                shop.folder().toString(),
+                round.get());
     }
 
     public boolean isRinging() {
@@ -91,30 +97,30 @@ public record ConsoleView(
         List<Message> messages = new ArrayList<>();
         messages.add(
                 new Message("Before your shift", "", shift.drill().handover().strip(), false));
-        for (ShiftEvent event : shift.events()) {
-            String time = shift.clock(event.second());
-            switch (event) {
-                case ShiftEvent.Ready _ ->
-                    messages.add(new Message("Shop", time, "The shop is open. Look around: what's normal?", false));
-                case ShiftEvent.Page page -> messages.add(new Message("Pager", time, page.text(), false));
-                case ShiftEvent.NotOver notOver -> messages.add(new Message("Pager", time, notOver.text(), false));
-                case ShiftEvent.Acknowledge _ -> messages.add(new Message("You", time, "I'm on it.", true));
-                case ShiftEvent.Action action ->
-                    messages.add(new Message("You", time, HumanFormat.capitalize(action.command()), true));
-                case ShiftEvent.Done done ->
-                    messages.add(new Message("Shop", time, done.text().orElse(""), false));
-                case ShiftEvent.Refused refused -> messages.add(new Message("Shop", time, refused.text(), false));
-                case ShiftEvent.Tell tell -> {
-                    String promise = tell.due()
-                            .map(due -> " More by " + shift.minute(due) + ".")
-                            .orElse("");
-                    messages.add(new Message("You, to customers", time, tell.text() + promise, true));
-                }
-                case ShiftEvent.Note note -> messages.add(new Message("Your note", time, note.text(), true));
-                case ShiftEvent.Over _ -> messages.add(new Message("You", time, "It's over.", true));
-                default -> {}
-            }
-        }
+        shift.events().forEach(event -> message(shift, event).ifPresent(messages::add));
         return messages;
+    }
+
+    /// Empty for an event that the feed doesn't show.
+    static Optional<Message> message(OnCallShift shift, ShiftEvent event) {
+        String time = shift.clock(event.second());
+        return Optional.ofNullable(switch (event) {
+            case ShiftEvent.Ready _ -> new Message("Shop", time, "The shop is open. Look around: what's normal?", false);
+            case ShiftEvent.Page page -> new Message("Pager", time, page.text(), false);
+            case ShiftEvent.NotOver notOver -> new Message("Pager", time, notOver.text(), false);
+            case ShiftEvent.Acknowledge _ -> new Message("You", time, "I'm on it.", true);
+            case ShiftEvent.Action action -> new Message("You", time, HumanFormat.capitalize(action.command()), true);
+            case ShiftEvent.Done done -> new Message("Shop", time, done.text().orElse(""), false);
+            case ShiftEvent.Refused refused -> new Message("Shop", time, refused.text(), false);
+            case ShiftEvent.Tell tell -> {
+                String promise = tell.due()
+                        .map(due -> " More by " + shift.minute(due) + ".")
+                        .orElse("");
+                yield new Message("You, to customers", time, tell.text() + promise, true);
+            }
+            case ShiftEvent.Note note -> new Message("Your note", time, note.text(), true);
+            case ShiftEvent.Over _ -> new Message("You", time, "It's over.", true);
+            default -> null;
+        });
     }
 }

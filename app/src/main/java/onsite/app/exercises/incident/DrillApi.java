@@ -16,12 +16,10 @@ import java.util.stream.Stream;
 import onsite.app.exercises.incident.IncidentAttemptLog.Attempt;
 import onsite.app.platform.refusal.RefusalException;
 import onsite.app.platform.refusal.Refusals;
-import onsite.app.platform.session.SessionRunner;
 import onsite.app.platform.text.Json;
 import onsite.app.platform.web.JsonResponses;
 import onsite.app.platform.web.Routes;
 import onsite.catalog.text.ErrorText;
-import onsite.exercise.ExerciseInfo;
 import onsite.incident.drill.DiffLine;
 import onsite.incident.drill.Drill;
 import onsite.incident.drill.Evidence;
@@ -36,9 +34,11 @@ import onsite.incident.shift.ShiftEvaluation;
 import onsite.incident.shift.ShiftEvent;
 
 /// The JSON API for a drill, which `onsite drill` uses. See `docs/api.md`.
-record DrillApi(Function<Context, DrillService> services, SessionRunner<?, ?> conversations) implements Routes {
+record DrillApi(Function<Context, DrillService> services) implements Routes {
 
     static final String PATH = "/api/v1/drill";
+
+    static final String FOR_AN_INTERVIEWER = "choose Mock → Incident to have an interviewer.";
 
     private static final int RECENT = 10;
 
@@ -77,17 +77,9 @@ record DrillApi(Function<Context, DrillService> services, SessionRunner<?, ?> co
         JsonNode body = body(context);
         Drill drill = drills.drill(body.path("drill").asText());
         if (body.path("talk").asBoolean()) {
-            ExerciseInfo exercise =
-                    drills.user().exercises().find(DrillType.id(drill)).orElseThrow();
-            JsonResponses.send(
-                    context,
-                    JsonResponses.object()
-                            .put("drill", drill.slug().text())
-                            .put("question", drill.question())
-                            .put("address", conversations.begin(context, drills.user(), exercise)));
-            return;
+            throw OnCallActions.refusal("A drill always runs a real shop: leave out “talk”, or " + FOR_AN_INTERVIEWER);
         }
-        OnCallActions onCall = drills.start(drill, seed(body.path("seed")));
+        OnCallActions onCall = drills.start(drill, seed(body.path("seed")), Optional.empty());
         onCall.running().keepAlive(RunningShopSession.TERMINAL_IDLE_TIMEOUT);
         onCall.running().awaitStart();
         if (!onCall.shift().isReady()) {
@@ -95,10 +87,7 @@ record DrillApi(Function<Context, DrillService> services, SessionRunner<?, ?> co
                     .last(ShiftEvent.End.class)
                     .flatMap(ShiftEvent.End::text)
                     .orElse("");
-            throw Refusals.unavailable(
-                    "The shop didn't start",
-                    (why + " You can talk it through instead: ./onsite drill start " + drill.slug() + " --talk")
-                            .strip());
+            throw Refusals.unavailable("The shop didn't start", (why + " Try again.").strip());
         }
         JsonResponses.send(
                 context, status(onCall).put("handover", drill.handover().strip()));
@@ -226,7 +215,7 @@ record DrillApi(Function<Context, DrillService> services, SessionRunner<?, ?> co
         DrillService drills = services.apply(context);
         JsonNode body = body(context);
         Attempt latest = drills.attempts().latest().stream()
-                .filter(it -> !it.isConversation() && drills.drill(it).isPresent())
+                .filter(it -> drills.drill(it).isPresent())
                 .findFirst()
                 .orElseThrow(DrillApi::none);
         Drill drill = drills.drill(latest).orElseThrow();

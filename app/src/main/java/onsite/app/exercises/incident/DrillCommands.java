@@ -61,11 +61,12 @@ public final class DrillCommands {
 
         @Override
         public final void run() {
+            Optional<JsonNode> request = request();
             RunningServerInfo server = RunningServerInfo.find(context.home(), context.environment())
                     .orElseThrow(() -> new BadInputException(
                             "Drills run in Onsite's server. Start ./onsite in another terminal, and try again."));
             var client = new LocalServerClient(context.home(), () -> server);
-            LocalServerClient.Response response = request()
+            LocalServerClient.Response response = request
                     .map(body -> client.postJson(DrillApi.PATH + path, body))
                     .orElseGet(() -> client.get(DrillApi.PATH + path));
             JsonNode answer = RecordJson.read(response.body(), JsonNode.class);
@@ -83,7 +84,7 @@ public final class DrillCommands {
         @Parameters(paramLabel = "NAME", description = "such as checkout-fails")
         private String drill = "";
 
-        @Option(names = "--talk", description = "talk it through with an interviewer instead")
+        @Option(names = "--talk", hidden = true)
         private boolean talk;
 
         @Option(names = "--seed", paramLabel = "N", description = "draw the same changes as an earlier shift")
@@ -95,21 +96,22 @@ public final class DrillCommands {
 
         @Override
         Optional<JsonNode> request() {
-            return Optional.of(
-                    JsonResponses.object().put("drill", drill).put("talk", talk).put("seed", seed));
+            if (talk) {
+                throw new BadInputException(
+                        "A drill always runs a real shop: leave out --talk, or " + DrillApi.FOR_AN_INTERVIEWER);
+            }
+            return Optional.of(JsonResponses.object().put("drill", drill).put("seed", seed));
         }
 
         @Override
         List<String> lines(JsonNode answer, String page) {
-            return talk
-                    ? List.of(answer.path("question").asText(), "", "The interviewer is waiting at " + page)
-                    : List.of(
-                            answer.path("handover").asText(),
-                            "",
-                            "Logs:    " + answer.path("logs").asText(),
-                            "Console: " + page,
-                            "Changes: ./onsite drill changes",
-                            "Watch for the pager: ./onsite drill status");
+            return List.of(
+                    answer.path("handover").asText(),
+                    "",
+                    "Logs:    " + answer.path("logs").asText(),
+                    "Console: " + page,
+                    "Changes: ./onsite drill changes",
+                    "Watch for the pager: ./onsite drill status");
         }
     }
 

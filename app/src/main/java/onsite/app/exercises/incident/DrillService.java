@@ -49,6 +49,11 @@ record DrillService(AppContext app, UserContext user, RunningShopRegistry shops,
         return shops.settled(user.person(), attempts(), () -> attempts().find(DrillType.id(drill), id));
     }
 
+    /// Empty unless the user has a mock round with this id.
+    Optional<DrillRound> round(String id) {
+        return DrillRound.find(app.rooms().apply(user.person()), user.journal(), id);
+    }
+
     /// The shift that's running.
     Optional<OnCallActions> onCall() {
         return shops.of(user.person())
@@ -56,7 +61,7 @@ record DrillService(AppContext app, UserContext user, RunningShopRegistry shops,
     }
 
     /// @param chosen a seed that repeats a shift; empty for a new one
-    OnCallActions start(Drill drill, OptionalInt chosen) {
+    OnCallActions start(Drill drill, OptionalInt chosen, Optional<DrillRound> round) {
         SubmissionId id = app.newId();
         int seed = chosen.orElse(1 + Math.floorMod(id.text().hashCode(), SEED_MAX));
         return new OnCallActions(
@@ -65,15 +70,18 @@ record DrillService(AppContext app, UserContext user, RunningShopRegistry shops,
                         user.person(),
                         DrillType.id(drill),
                         attempts(),
-                        () -> attempts().begin(id, DrillType.id(drill), Optional.of(seed)),
+                        () -> attempts().begin(id, DrillType.id(drill), round.map(it -> it.id().text()), Optional.of(seed)),
                         (all, folder) -> all.start(drill.drawn(seed), folder),
-                        running -> new OnCallActions(drill, running).tick()));
+                        running -> {
+                            round.ifPresent(it -> it.follow(running));
+                            new OnCallActions(drill, running).tick();
+                        }));
     }
 
     /// Validates the candidate's diagnosis.
     ///
     /// @param chosen maps each field name to a choice id, or `unknown`
-    static ShiftEvent.Cause cause(Drill drill, int second, Function<String, String> chosen) {
+    private static ShiftEvent.Cause cause(Drill drill, int second, Function<String, String> chosen) {
         for (GradedDiagnosis.Question question : GradedDiagnosis.questions(drill)) {
             List<String> ids = Stream.concat(
                             question.choices().stream().map(RootCause.Choice::id), Stream.of("unknown"))
@@ -85,7 +93,8 @@ record DrillService(AppContext app, UserContext user, RunningShopRegistry shops,
         return new ShiftEvent.Cause(second, chosen.apply("where"), chosen.apply("what"), chosen.apply("since"));
     }
 
-    /// Stores the candidate's diagnosis for a finished shift, and its rating. Only the first answer counts.
+    /// Stores the candidate's diagnosis for a finished shift, its rating, and its mock round's result.
+    /// Only the first answer counts.
     Attempt conclude(Drill drill, Attempt attempt, Function<String, String> chosen) {
         if (!attempt.has(ShiftEvent.End.class)) {
             throw Refusals.conflict("Not yet", "End the drill first.");
@@ -104,6 +113,7 @@ record DrillService(AppContext app, UserContext user, RunningShopRegistry shops,
                     DrillRating rating = evaluation.rating();
                     attempts.rate(attempt, exercise, rating.level(), rating.reason(), shift.now());
                 }
+                round(attempt.round()).ifPresent(round -> round.finish(attempt, evaluation));
             });
         }
         return attempt(drill, attempt.id().text());

@@ -6,14 +6,18 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import onsite.app.platform.context.AppContext;
+import onsite.app.platform.context.UserContext;
+import onsite.app.platform.context.Workspace;
 import onsite.app.platform.lifecycle.ExerciseType;
+import onsite.app.platform.lifecycle.InterviewAdapter;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.registry.PracticeMenuPlacement;
 import onsite.app.platform.roundformats.Room;
 import onsite.app.platform.roundformats.RoundFormat;
 import onsite.app.platform.roundformats.RoundLength;
+import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundRule;
-import onsite.app.platform.session.SessionStore;
 import onsite.app.platform.submissions.SharedProgramRunner;
 import onsite.catalog.snapshot.LoadedContent;
 import onsite.exercise.ExerciseId;
@@ -27,6 +31,9 @@ import onsite.incident.drill.DrillCatalog;
 public final class DrillType implements ExerciseType<Drill> {
     /// The theme of the related interview questions.
     static final String THEME = "production";
+
+    /// A round is this much longer than its drill.
+    private static final int MINUTES_FOR_TALKING = 10;
 
     @Override
     public Names names() {
@@ -77,8 +84,9 @@ public final class DrillType implements ExerciseType<Drill> {
     @Override
     public List<RoundFormat> formats() {
         var room = new Room.OwnPage(
-                "Incident", "Ask what you'd look at, say what you'd do, and name the cause.", "Take the pager");
-        return List.of(RoundFormat.builder("incident", names().kind(), RoundType.DOMAIN, RoundLength.fixed(20))
+                "Incident", "You're on call for a shop that really runs. Once it's up, you can't pause.", "Take the pager");
+        var length = new RoundLength("20–35 min", drill -> drill.minutes() + MINUTES_FOR_TALKING);
+        return List.of(RoundFormat.builder("incident", names().kind(), RoundType.DOMAIN, length)
                 .menu(120, "Incident")
                 .room(room)
                 .rule(RoundRule.REPORTED)
@@ -86,8 +94,15 @@ public final class DrillType implements ExerciseType<Drill> {
     }
 
     @Override
-    public Optional<SessionStore.Format<?, ?>> sessionFormat(Drill drill) {
-        return Optional.of(DrillConversationType.format(drill));
+    public Optional<InterviewAdapter<Drill>> interview() {
+        return Optional.of(new DrillInterviewAdapter());
+    }
+
+    @Override
+    public Optional<Workspace> workspace(AppContext app, UserContext user, Drill drill, RoundExerciseState item) {
+        return new IncidentAttemptLog(user.journal(), app.clock())
+                .find(item.room().substring(item.room().lastIndexOf('/') + 1))
+                .map(attempt -> DrillInterviewAdapter.workspace(drill, attempt));
     }
 
     @Override

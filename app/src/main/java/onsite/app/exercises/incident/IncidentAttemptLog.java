@@ -26,10 +26,17 @@ final class IncidentAttemptLog {
 
     /// @param exercise such as `drill:checkout-fails`
     /// @param events one for each stored row; not empty
-    record Attempt(SubmissionId id, Instant at, String exercise, boolean isConversation, List<ShiftEvent> events) {
+    record Attempt(SubmissionId id, Instant at, String exercise, List<ShiftEvent> events) {
 
         boolean has(Class<? extends ShiftEvent> type) {
             return events.stream().anyMatch(type::isInstance);
+        }
+
+        /// The id of the mock round that it was started for, or empty.
+        String round() {
+            return ShiftEvent.last(events, ShiftEvent.Begin.class)
+                    .flatMap(ShiftEvent.Begin::round)
+                    .orElse("");
         }
 
         /// The second of the last event.
@@ -53,8 +60,8 @@ final class IncidentAttemptLog {
     }
 
     /// @param seed of a drill
-    Attempt begin(SubmissionId id, ExerciseId exercise, Optional<Integer> seed) {
-        var begin = new ShiftEvent.Begin(0, exercise.text(), Optional.empty(), Optional.empty(), seed);
+    Attempt begin(SubmissionId id, ExerciseId exercise, Optional<String> round, Optional<Integer> seed) {
+        var begin = new ShiftEvent.Begin(0, exercise.text(), round, seed);
         var session = new SessionEventLog.StoredSession<>(id, List.of(stored(begin)));
         log.begin(session);
         return attempt(session).orElseThrow();
@@ -67,7 +74,6 @@ final class IncidentAttemptLog {
                 attempt.id(),
                 attempt.at(),
                 attempt.exercise(),
-                attempt.isConversation(),
                 Stream.concat(attempt.events().stream(), Stream.of(event)).toList());
     }
 
@@ -95,12 +101,7 @@ final class IncidentAttemptLog {
         List<ShiftEvent> events =
                 session.events().stream().map(TimedEvent::event).toList();
         return events.getFirst() instanceof ShiftEvent.Begin begin
-                ? Optional.of(new Attempt(
-                        session.id(),
-                        session.at(),
-                        begin.exercise(),
-                        begin.talk().isPresent(),
-                        events))
+                ? Optional.of(new Attempt(session.id(), session.at(), begin.exercise(), events))
                 : Optional.empty();
     }
 

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.app.platform.refusal.RefusalException;
 import onsite.app.platform.refusal.Refusals;
@@ -123,6 +124,17 @@ record OnCallActions(Drill drill, RunningShopSession running) {
             throw refusal(e.sentence());
         } catch (IllegalArgumentException e) {
             throw refusal(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /// Tells a mock round's interviewer what the candidate has opened.
+    void noteLook(List<SignalDetail> parts) {
+        if (!running.attempt().round().isEmpty() && !parts.isEmpty()) {
+            String titles = parts.stream()
+                    .map(part -> part.evidence().map(Evidence::title).orElse(part.title()))
+                    .distinct()
+                    .collect(Collectors.joining("; "));
+            running.add(second -> new ShiftEvent.Look(second, HumanFormat.truncate(titles, CHARACTERS_MAX)));
         }
     }
 

@@ -2,12 +2,10 @@ package onsite.app.exercises.incident;
 
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import onsite.exercise.text.HumanFormat;
 import onsite.incident.drill.ActionType;
 import onsite.incident.drill.FeatureFlag;
-import onsite.incident.drill.ShopService;
 import onsite.incident.drill.ShopSetting;
 
 /// An action type in the action form, with its possible targets. `act.jte` shows all of them.
@@ -24,13 +22,6 @@ public record OperatorActionMenu(String id, String label, List<Item> items) {
                 .map(verb ->
                         new OperatorActionMenu(verb.name().toLowerCase(Locale.ROOT), label(verb), items(verb, servers)))
                 .toList();
-    }
-
-    /// The menus for a shop with its default servers.
-    static List<OperatorActionMenu> usual() {
-        return all(Stream.of(ShopService.values())
-                .flatMap(service -> IntStream.rangeClosed(1, service.servers()).mapToObj(service::server))
-                .toList());
     }
 
     private static String label(ActionType verb) {

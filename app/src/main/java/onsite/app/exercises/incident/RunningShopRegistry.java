@@ -152,9 +152,7 @@ public final class RunningShopRegistry implements AutoCloseable {
     Attempt settled(PersonId person, IncidentAttemptLog attempts, Supplier<Attempt> read) {
         synchronized (latest) {
             Attempt attempt = read.get();
-            if (attempt.isConversation()
-                    || attempt.has(ShiftEvent.End.class)
-                    || of(person, attempt).isPresent()) {
+            if (attempt.has(ShiftEvent.End.class) || of(person, attempt).isPresent()) {
                 return attempt;
             }
             if (sharing.filter(it -> mayRunElsewhere(attempt, it.clock())).isPresent()) {

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import onsite.app.platform.context.DebriefParts;
 import onsite.app.platform.practice.Recommendation;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.rounds.FeedbackLink;
@@ -23,7 +24,7 @@ import onsite.incident.shift.PostmortemFactCheck;
 import onsite.incident.shift.ShiftEvaluation;
 import onsite.incident.shift.ShiftEvent;
 
-/// The view model of `debrief.jte`, shown after a shift.
+/// A finished shift, for `debrief.jte`, `round-debrief.jte` and the API.
 ///
 /// @param words the reading of the postmortem and the status updates; empty if there are none
 public record ShiftDebrief(
@@ -35,6 +36,10 @@ public record ShiftDebrief(
     ///
     /// @param doubts the fact check's findings
     public record Part(String field, String label, String asks, String text, List<PostmortemFactCheck.Doubt> doubts) {}
+
+    /// @param round present if the shift was a whole mock round
+    /// @param onward the URL at which its mock round or loop continues
+    public record Page(ShiftDebrief debrief, Optional<DebriefParts> round, Optional<String> onward) {}
 
     /// A key metric, shown beside the timeline.
     public record Figure(String value, String label) {}
@@ -101,24 +106,28 @@ public record ShiftDebrief(
 
     /// Formats a time relative to the first page, such as `1:30` or `−0:12`.
     public String time(int second) {
-        int since = second - shift().paged().orElse(0);
+        return time(shift(), second);
+    }
+
+    private static String time(OnCallShift shift, int second) {
+        int since = second - shift.paged().orElse(0);
         return (since < 0 ? "−" : "") + HumanFormat.clock(Duration.ofSeconds(Math.abs(since)));
     }
 
     public List<Figure> figures() {
+        return figures(evaluation);
+    }
+
+    static List<Figure> figures(ShiftEvaluation evaluation) {
+        OnCallShift shift = evaluation.shift();
+        String fine = shift.watched() == UserJourney.CHECK ? "until the checks passed" : "until customers were fine";
         return Stream.of(
-                        shift().acknowledged().map(at -> new Figure(time(at), "until you acknowledged")),
-                        evaluation
-                                .recovered()
-                                .map(at -> new Figure(
-                                        time(at),
-                                        shift().watched() == UserJourney.CHECK
-                                                ? "until the checks passed"
-                                                : "until customers were fine")),
+                        shift.acknowledged().map(at -> new Figure(time(shift, at), "until you acknowledged")),
+                        evaluation.recovered().map(at -> new Figure(time(shift, at), fine)),
                         evaluation
                                 .repaired()
-                                .filter(at -> at >= shift().paged().orElse(Integer.MAX_VALUE))
-                                .map(at -> new Figure(time(at), "until the cause was gone")))
+                                .filter(at -> at >= shift.paged().orElse(Integer.MAX_VALUE))
+                                .map(at -> new Figure(time(shift, at), "until the cause was gone")))
                 .flatMap(Optional::stream)
                 .toList();
     }

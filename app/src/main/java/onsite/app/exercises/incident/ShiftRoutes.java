@@ -12,10 +12,14 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import onsite.app.exercises.incident.IncidentAttemptLog.Attempt;
 import onsite.app.platform.context.AppContext;
+import onsite.app.platform.context.DebriefParts;
+import onsite.app.platform.context.RoundPanel;
+import onsite.app.platform.context.UserContext;
 import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.app.platform.web.Routes;
+import onsite.exercise.ExerciseId;
 import onsite.incident.drill.ActionType;
 import onsite.incident.drill.Drill;
 import onsite.incident.drill.OperatorAction;
@@ -83,7 +87,7 @@ record ShiftRoutes(Function<Context, DrillService> services) implements Routes {
         return Objects.requireNonNullElse(context.formParam("key"), "");
     }
 
-    static OperatorAction action(Context context) {
+    private static OperatorAction action(Context context) {
         return OnCallActions.parse(FormParams.field(context, "words") + " " + FormParams.field(context, "amount"));
     }
 
@@ -114,6 +118,7 @@ record ShiftRoutes(Function<Context, DrillService> services) implements Routes {
         List<SignalDetail> parts = OnCallActions.asked(() -> look.apply(new SignalDetailBuilder(onCall)));
         parts.forEach(part ->
                 part.evidence().ifPresent(evidence -> onCall.running().shown().put(evidence.key(), evidence)));
+        onCall.noteLook(parts);
         var view = new SignalDetail.View(
                 onCall.running().attempt().address(),
                 onCall.running().shop().folder().toString(),
@@ -123,9 +128,19 @@ record ShiftRoutes(Function<Context, DrillService> services) implements Routes {
 
     void console(Context context, DrillService drills, OnCallActions onCall) {
         onCall.running().keepAlive(RunningShopSession.PAGE_IDLE_TIMEOUT);
-        ConsoleView view = ConsoleView.of(onCall);
+        // The interviewer's panel refreshes itself, so the console's poll leaves it out.
+        boolean isPoll = context.queryParam("poll") != null;
+        ConsoleView view = ConsoleView.of(onCall, () -> isPoll ? Optional.empty() : panel(context, drills, onCall));
         String title = (view.isRinging() ? "Pager! " : "") + onCall.drill().name();
         drills.app().show(context, "exercises/incident/console", title, Section.PRACTICE, view);
+    }
+
+    private static Optional<RoundPanel> panel(Context context, DrillService drills, OnCallActions onCall) {
+        Attempt attempt = onCall.running().attempt();
+        Optional<DrillRound> round = drills.round(attempt.round());
+        round.ifPresent(it -> it.follow(onCall.running())); // the shop may have come up just now
+        return round.filter(it -> it.holds(attempt))
+                .flatMap(_ -> drills.app().roundPanel(context, attempt.round(), DrillType.id(onCall.drill())));
     }
 
     static boolean awaitsCause(OnCallShift shift) {
@@ -135,37 +150,53 @@ record ShiftRoutes(Function<Context, DrillService> services) implements Routes {
     void afterward(Context context, DrillService drills, Drill drill, Attempt attempt) {
         var shift = new OnCallShift(drill, attempt.events());
         AppContext app = drills.app();
+        Optional<DrillRound> round = drills.round(attempt.round());
         if (!shift.isReady()) {
-            var view = ShopFailedView.of(drill.name(), DrillType.id(drill), attempt);
+            ExerciseId exercise = DrillType.id(drill);
+            var view = ShopFailedView.of(drill.name(), exercise, attempt, round.filter(it -> it.waitsFor(exercise)));
             app.show(context, "exercises/incident/failed", drill.name(), Section.PRACTICE, view);
         } else if (awaitsCause(shift)) {
             var view = new RootCauseView(shift, attempt.address(), ShiftDebrief.ending(shift));
             app.show(context, "exercises/incident/cause", drill.name(), Section.PRACTICE, view);
         } else {
-            var view = new ShiftDebrief(
-                    new ShiftEvaluation(shift),
-                    attempt.address(),
-                    drills.user().next(DrillType.id(drill)),
-                    ShiftSubjects.of(drills.app(), drills.user(), drill, attempt)
-                            .map(subject -> subject.view(drills.user().journal())));
-            app.show(context, "exercises/incident/debrief", "Debrief: " + drill.name(), Section.PRACTICE, view);
+            debrief(context, drills, attempt, new ShiftEvaluation(shift), round.filter(it -> it.holds(attempt)));
         }
+    }
+
+    private static void debrief(
+            Context context,
+            DrillService drills,
+            Attempt attempt,
+            ShiftEvaluation evaluation,
+            Optional<DrillRound> round) {
+        AppContext app = drills.app();
+        UserContext user = drills.user();
+        Drill drill = drills.drill(context.pathParam("slug"));
+        // A shift that ended before the pager rang has no diagnosis to end its round.
+        round.ifPresent(it -> it.finish(attempt, evaluation));
+        Optional<DebriefParts> parts = round.flatMap(_ -> app.panels().debrief(app, user, attempt.round()));
+        var shift = new ShiftDebrief(
+                evaluation,
+                attempt.address(),
+                parts.map(DebriefParts::next).orElseGet(() -> user.next(DrillType.id(drill))),
+                ShiftSubjects.of(app, user, drill, attempt).map(subject -> subject.view(user.journal())));
+        var view = new ShiftDebrief.Page(shift, parts, round.flatMap(DrillRound::onward));
+        String template = parts.isPresent() ? "exercises/incident/round-debrief" : "exercises/incident/debrief";
+        app.show(context, template, "Debrief: " + drill.name(), round.isPresent() ? Section.MOCK : Section.PRACTICE, view);
     }
 
     private void cause(Context context) {
         DrillService drills = services.apply(context);
         Drill drill = drills.drill(context.pathParam("slug"));
         Attempt attempt = drills.attempt(drill, context.pathParam("id"));
-        if (!attempt.isConversation()) {
-            drills.conclude(drill, attempt, field -> FormParams.field(context, field));
-        }
+        drills.conclude(drill, attempt, field -> FormParams.field(context, field));
         context.redirect(attempt.address(), HttpStatus.SEE_OTHER);
     }
 
     private void postmortem(Context context) {
         DrillService drills = services.apply(context);
         Attempt attempt = drills.attempt(drills.drill(context.pathParam("slug")), context.pathParam("id"));
-        if (attempt.isConversation() || !attempt.has(ShiftEvent.Cause.class)) {
+        if (!attempt.has(ShiftEvent.Cause.class)) {
             throw Refusals.conflict("Not yet", "Name the cause before you write the postmortem.");
         }
         Map<String, String> fields =

@@ -10,20 +10,18 @@ import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.registry.LazyContent;
 import onsite.catalog.interview.Bar;
-import onsite.coach.session.TimedEvent;
 import onsite.debrief.Measured;
 import onsite.debrief.Round;
 import onsite.exercise.text.HumanFormat;
 import onsite.incident.drill.Drill;
 import onsite.incident.drill.DrillCatalog;
-import onsite.incident.shift.DrillConversation;
 import onsite.incident.shift.OnCallShift;
 import onsite.incident.shift.ShiftEvaluation;
 import onsite.incident.shift.ShiftEvent;
 import onsite.incident.shift.ShiftFacts;
 
-/// Offers the words of a finished drill to a reader: a shift's postmortem and status updates, or the answers to a
-/// conversation's follow-up questions. Their vote appears next to the measured result, and never changes it.
+/// Offers the postmortem and the status updates of a finished shift to a reader. Their grade appears next to the
+/// measured result, and never changes it.
 public final class ShiftSubjects implements SubjectSource {
     private static final String KIND = "shift";
 
@@ -55,20 +53,14 @@ public final class ShiftSubjects implements SubjectSource {
             return Optional.empty(); // the reader's notes give away the cause
         }
         var exchanges = new Exchanges();
-        String task = attempt.isConversation()
-                ? addFollowUps(drill, attempt, exchanges)
-                : addWritten(new ShiftEvaluation(new OnCallShift(drill, attempt.events())), exchanges);
+        String task = addWritten(new ShiftEvaluation(new OnCallShift(drill, attempt.events())), exchanges);
         var round = new Round(
                 user.level(), app.interview().bar(Bar.INCIDENT), task, exchanges.timeline(), Measured.NOTHING);
         if (!round.hasWork()) {
             return Optional.empty();
         }
-        return Optional.of(new Subject(
-                KIND + "/" + attempt.id().text(),
-                drill.name(),
-                attempt.address() + "#reading",
-                round,
-                !attempt.isConversation()));
+        return Optional.of(
+                new Subject(KIND + "/" + attempt.id().text(), drill.name(), attempt.address() + "#reading", round, true));
     }
 
     /// @return the task
@@ -98,23 +90,5 @@ public final class ShiftSubjects implements SubjectSource {
                 ? update.text()
                 : update.text() + "\nNext update in "
                         + HumanFormat.count(update.next().getAsInt(), "minute") + ".";
-    }
-
-    /// @return the task
-    private static String addFollowUps(Drill drill, Attempt attempt, Exchanges exchanges) {
-        var conversation = new DrillConversation(
-                drill,
-                attempt.events().stream()
-                        .map(event -> new TimedEvent<>(event, attempt.at()))
-                        .toList());
-        var task = new StringJoiner("\n");
-        task.add("Grade only their answers to the follow-up questions on an incident in an online tea shop.");
-        task.add("The cause: " + drill.cause().says());
-        for (DrillConversation.Answer each : conversation.answers()) {
-            task.add(each.question().asks() + " A strong answer: "
-                    + String.join(" ", each.question().touches()));
-            exchanges.add(each.question().asks(), each.yours());
-        }
-        return task.toString();
     }
 }

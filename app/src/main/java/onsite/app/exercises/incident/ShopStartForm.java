@@ -15,9 +15,14 @@ import onsite.exercise.ExerciseId;
 ///
 /// While somebody waits, the field `line` is `stay` for a poll, `leave` for the button, or `away` when the page closes.
 record ShopStartForm(ShopWaitingLine line, PersonId person, ExerciseId exercise) {
+    void handle(Context context, Supplier<RunningShopSession> start, Runnable showStartPage) {
+        handle(context, start, showStartPage, ExerciseRegistry.address(exercise));
+    }
+
     /// @param start throws if the person has to wait
     /// @param showStartPage renders the page, which has their place in line
-    void handle(Context context, Supplier<RunningShopSession> start, Runnable showStartPage) {
+    /// @param back the URL for somebody who leaves the line
+    void handle(Context context, Supplier<RunningShopSession> start, Runnable showStartPage, String back) {
         switch (FormParams.field(context, "line")) {
             case "leave" -> line.leave(person);
             case "away" -> line.leaveSoon(person, exercise);
@@ -29,7 +34,7 @@ record ShopStartForm(ShopWaitingLine line, PersonId person, ExerciseId exercise)
                 }
             }
         }
-        context.redirect(ExerciseRegistry.address(exercise), HttpStatus.SEE_OTHER);
+        context.redirect(back, HttpStatus.SEE_OTHER);
     }
 
     private void startOrWait(Context context, Supplier<RunningShopSession> start, Runnable showStartPage) {

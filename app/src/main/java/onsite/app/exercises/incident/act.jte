@@ -1,6 +1,5 @@
 @param java.util.List<onsite.app.exercises.incident.OperatorActionMenu> menus
 @param String action
-@param boolean primary = true
 <form class="act" method="post" action="${action}" data-stays>
   <select id="verb" aria-label="Action">@for(var menu : menus)<option value="${menu.id()}">${menu.label()}</option>@endfor</select>
   @for(var menu : menus)
@@ -11,6 +10,6 @@
   </select>
   @endfor
   <input type="text" id="amount" name="amount" aria-label="Value" maxlength="2000" autocomplete="off" required data-once hidden disabled>
-  <button class="${primary ? "primary" : null}" aria-describedby="would">Do it</button>
+  <button class="primary" aria-describedby="would">Do it</button>
   <p class="hint-line" id="would"></p>
 </form>

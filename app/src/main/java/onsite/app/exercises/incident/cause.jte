@@ -1,5 +1,6 @@
 @import onsite.app.exercises.incident.RootCauseView
 @import onsite.app.platform.web.PageLayout
+@import onsite.incident.shift.GradedDiagnosis
 @param PageLayout chrome
 @param RootCauseView view
 @template.platform.web.layout(chrome = chrome, content = @`
@@ -8,10 +9,20 @@
     <p class="muted">${view.shift().drill().name()}</p>
     <h1 id="outcome">What was the cause?</h1>
     <p class="lead">${view.notice()} You can only answer once. Then you'll see the debrief.</p>
-    @template.exercises.incident.naming(
-        drill = view.shift().drill(),
-        action = view.address() + "/cause",
-        buttons = @`<button class="primary big">See the debrief</button>`)
+    <form class="naming" method="post" action="${view.address()}/cause">
+      @for(var question : GradedDiagnosis.questions(view.shift().drill()))
+      <div class="field"><label for="${question.field()}">${question.label()}</label>
+        <select id="${question.field()}" name="${question.field()}" required>
+          <option value="">Choose…</option>
+          @for(var choice : question.choices())
+          <option value="${choice.id()}">${onsite.exercise.text.HumanFormat.capitalize(choice.label())}</option>
+          @endfor
+          <option value="unknown">I don't know</option>
+        </select>
+      </div>
+      @endfor
+      <div class="row"><button class="primary big">See the debrief</button></div>
+    </form>
   </section>
   <aside aria-labelledby="evidence">
     <div class="list-head"><h2 id="evidence">Your evidence</h2></div>

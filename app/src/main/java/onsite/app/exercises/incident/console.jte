@@ -6,6 +6,9 @@
 @param ConsoleView view
 !{var shift = view.shift(); String address = view.address(); int step = view.step(); var messages = view.messages();}
 @template.platform.web.layout(chrome = chrome, script = "incident.js", top = @`
+@if(view.round().isPresent())
+${view.round().get().head()}
+@else
 <header class="top" id="drill-head">
   <h1 class="brand">${Icons.of("circle-check")}<span>${shift.drill().name()}</span></h1>
   <ol class="road" id="road" aria-label="Steps" data-fresh>
@@ -20,9 +23,11 @@
       : "on call"}</span></p>
   <button type="button" data-opens="ending" aria-label="End the drill"><span>End<span class="wide-only"> the drill</span></span></button>
 </header>
+@endif
 `, content = @`
+@if(view.round().isPresent())@template.platform.answers.bar(chrome = chrome, round = view.round().get().round())@endif
 <p class="notice bad" id="offline" role="alert" hidden>Onsite isn't responding. Everything you did is saved, and this page continues when it's back.</p>
-<div class="panes" id="incident" data-address="${address}" data-live="true" data-layout="${shift.isReady() ? "running" : "starting"}">
+<div class="panes" id="incident" data-address="${address}" data-layout="${shift.isReady() ? "running" : "starting"}">
   <section class="watch" aria-label="Signals">
     @if(!shift.isReady())
     <div class="page narrow">@template.platform.web.empty(
@@ -85,7 +90,7 @@
     @endif
   </section>
   <section class="talk" aria-label="Incident">
-    <div class="lines" id="talk-log" role="log" aria-label="What has happened" tabindex="0">
+    <div class="lines" id="shift-log" role="log" aria-label="What has happened" tabindex="0">
       @for(var message : messages)
       <div class="${message.own() ? "me" : message == messages.getLast() && message.who().equals("Pager") ? "latest" : null}">
         <b>${message.who()} @if(!message.time().isEmpty())<time>${message.time()}</time>@endif</b>
@@ -119,6 +124,7 @@
     </div>
     @endif
   </section>
+  @if(view.round().isPresent())${view.round().get().talk()}@endif
 </div>
 <dialog id="telling" aria-labelledby="telling-title">
   <form class="stack" method="post" action="${address}/tell" data-stays>
@@ -149,7 +155,8 @@
 </dialog>
 <dialog id="ending" aria-labelledby="ending-title">
   <h2 id="ending-title">End the drill?</h2>
-  <p>The shop stops right away. If you think you've fixed it, choose “It's over” instead: the shop keeps running for another minute, so you'll see if the fix worked.</p>
+  <p>The shop stops right away${view.round().isPresent() ? ", and the round ends once you've named the cause" : ""}.
+    If you think you've fixed it, choose “It's over” instead: the shop keeps running for another minute, so you'll see if the fix worked.</p>
   <form class="row" method="post" action="${address}/end"><button class="primary">End the drill</button><button type="button" data-closes autofocus>Keep going</button></form>
 </dialog>
 `)

@@ -8,10 +8,10 @@
     <div>
       <p class="eyebrow">${view.name()}</p>
       <h1 id="next">${view.busy() ? "This computer is too busy" : "The shop didn't start"}</h1>
-      <p>${view.reason()} ${view.talk() ? "A conversation needs no servers." : ""}</p>
+      <p>${view.reason()} ${view.round().isPresent() ? "Your round is paused until the shop is up." : ""}</p>
       <form class="row" method="post" action="${view.start()}">
-        @if(view.talk())<button class="primary big" name="talk" value="yes">Talk it through</button>@endif
-        <button class="${view.talk() ? "big" : "primary big"}">Try again</button>
+        <button class="primary big">Try again</button>
+        @if(view.round().isPresent())<a class="or" href="${view.round().get()}">Back to the round</a>@endif
       </form>
     </div>
   </section>

@@ -14,7 +14,7 @@
       <p>${exercise.question()}</p>
       @if(view.running().isPresent() && !view.own())<p>Another shop is still running. End it before you start this one.</p>@endif
       @if(view.position().isPresent())
-      <p id="position" role="status" data-reloads="${ExerciseRegistry.address(exercise.id())}">
+      <p id="position" role="status" data-reloads="${view.address()}">
         <b>${view.position().get() == 1 ? "You're next in line." : "You're number " + view.position().get() + " in line."}</b>
       </p>
       <p>All of this server's shops are in use. Keep this page open, and yours will start when it's your turn.</p>
@@ -24,7 +24,6 @@
         @elseif(view.running().isPresent())<a class="button primary big" href="${view.running().get()}">${view.own()
             ? "Continue"
             : "Go to that shop"}</a>@else<button class="primary big">Start</button>@endif
-        @if(drill)<button class="link or" name="talk" value="yes">Talk it through instead</button>@endif
       </form>
     </div>
     @template.platform.web.sketch(sketch = ExerciseThumbnail.of(exercise))

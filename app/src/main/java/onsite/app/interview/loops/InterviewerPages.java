@@ -119,7 +119,7 @@ public final class InterviewerPages implements Routes {
         return Optional.of(item.exercise())
                 .filter(id -> id.is(ExerciseRegistry.DRILL))
                 .map(id -> drills.of(mocks.app().content()).drills().get(id.slug()))
-                .map(drill -> script(item, drill))
+                .map(drill -> script(item, drill, InterviewConversation.of(mock, round, item)))
                 .orElseGet(() -> new Script(
                         item,
                         item.plan().type().label(),
@@ -131,9 +131,9 @@ public final class InterviewerPages implements Routes {
                         InterviewConversation.of(mock, round, item).lines()));
     }
 
-    private static Script script(RoundExerciseState item, Drill drill) {
+    private static Script script(RoundExerciseState item, Drill drill, InterviewConversation conversation) {
         Stream<Question> signals =
-                drill.signals().stream().map(it -> answer(it.asks().getFirst(), it.says()));
+                drill.signals().stream().map(it -> answer(it.asks(), it.says()));
         Stream<Question> remedies =
                 drill.remedies().stream().map(it -> answer("I'd " + it.action().words() + ".", it.says()));
         var notes = new InterviewerNotes(
@@ -144,7 +144,7 @@ public final class InterviewerPages implements Routes {
                         .toList(),
                 List.of(drill.cause().says()));
         String asks = "A colleague wrote: “" + drill.handover().strip() + "”\n\n" + drill.question();
-        return new Script(item, "Incident", drill.name(), asks, "", notes, Optional.empty(), List.of());
+        return new Script(item, "Incident", drill.name(), asks, "", notes, Optional.empty(), conversation.lines());
     }
 
     private static Question answer(String question, String answer) {

@@ -13,6 +13,7 @@ import onsite.app.interview.debrief.ExerciseTimeline;
 import onsite.app.interview.mock.MockUserContext;
 import onsite.app.platform.answers.QuestionAnswers;
 import onsite.app.platform.modelclient.InterviewerTurns;
+import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.catalog.interview.Bar;
 import onsite.debrief.Tool;
@@ -97,7 +98,9 @@ final class ExerciseInterviewer implements InterviewerTurns.Conversation {
     private static Optional<Briefing> briefing(ExerciseTalk now) {
         MockUserContext mock = now.mock();
         RoundExerciseState item = now.item();
-        Bar kind = Bar.of(item.plan().type(), item.exercise().is(ExerciseId.QUESTION));
+        Bar kind = item.exercise().is(ExerciseRegistry.DRILL)
+                ? Bar.INCIDENT
+                : Bar.of(item.plan().type(), item.exercise().is(ExerciseId.QUESTION));
         String brief = mock.app().interview().interviewerBrief(kind);
         Level level = mock.level(now.round());
         return now.brief()

@@ -21,7 +21,7 @@
       data-most="${timer.mostSeconds()}" data-ticking="${!view.round().paused() ? "true" : null}">
     <strong class="time">${timer.left()}</strong> <span class="unit">${timer.late() ? "over" : "left"}</span>
   </p>
-  @if(!view.round().paused())
+  @if(!view.round().paused() && view.round().current().filter(item -> !item.room().isEmpty()).isEmpty())
   <form method="post" action="${view.address()}/pause"><button>Pause</button></form>
   @endif
   <form method="post" action="${view.address()}/end" data-ask="ending"><button aria-label="End the round"><span>End<span class="wide-only"> the round</span></span></button></form>

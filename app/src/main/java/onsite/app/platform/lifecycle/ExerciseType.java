@@ -10,10 +10,13 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.CliAdapter;
+import onsite.app.platform.context.UserContext;
+import onsite.app.platform.context.Workspace;
 import onsite.app.platform.editor.EditorAdapter;
 import onsite.app.platform.registry.ContentCheckTask.Found;
 import onsite.app.platform.registry.PracticeMenuPlacement;
 import onsite.app.platform.roundformats.RoundFormat;
+import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.session.SessionStore;
 import onsite.app.platform.session.SessionType;
 import onsite.app.platform.store.Journal;
@@ -98,6 +101,11 @@ public interface ExerciseType<E> {
     ///
     /// @param exercises finds an exercise that exists
     default Optional<SessionType<?, ?>> session(AppContext app, Function<Slug, E> exercises) {
+        return Optional.empty();
+    }
+
+    /// The work on a mock round's exercise, for a type that has neither the shared editor nor a timed session.
+    default Optional<Workspace> workspace(AppContext app, UserContext user, E exercise, RoundExerciseState item) {
         return Optional.empty();
     }
 

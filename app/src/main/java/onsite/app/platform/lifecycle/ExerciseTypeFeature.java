@@ -198,7 +198,8 @@ public final class ExerciseTypeFeature<E> implements Feature {
         return type.code()
                 .map(task -> new EditorRoutes<>(app, names.kind(), task, find).workspace(user, round, item))
                 .or(() -> type.session(app, find)
-                        .flatMap(session -> new SessionRunner<>(app, names.kind(), session).workspace(user, item)));
+                        .flatMap(session -> new SessionRunner<>(app, names.kind(), session).workspace(user, item)))
+                .or(() -> type.workspace(app, user, find.apply(item.exercise().slug()), item));
     }
 
     @Override

@@ -1,4 +1,4 @@
-/// Timed sessions: design interviews, code reviews, assisted rounds and drill conversations.
+/// Timed sessions: design interviews, code reviews and assisted rounds.
 ///
 /// In: a [SessionType], which replays events, renders its pages, and turns forms into events. Out: routes.
 ///

@@ -11,7 +11,7 @@ import onsite.exercise.Slug;
 
 /// An incident exercise: the fault in the shop, its symptoms, and the actions that help.
 ///
-/// @param question the interviewer's opening, without spoilers
+/// @param question the symptom, without spoilers
 /// @param handover a colleague's note from before the on-call shift
 /// @param periodSeconds the period of an intermittent fault; 0 for a steady one
 /// @param remedies the file's `actions`
@@ -101,12 +101,7 @@ public record Drill(
     ///
     /// @param done the actions that the shop accepted, in order
     public boolean isFixedBy(List<OperatorAction> done) {
-        return hasFix(done) || rollbacksPastTheCause(done).findAny().isPresent();
-    }
-
-    /// Like [#isFixedBy], where no customers can be watched: a rollback that the file says `hurts` is no fix.
-    public boolean isFixedOnPaper(List<OperatorAction> done) {
-        return hasFix(done) || rollbacksPastTheCause(done).anyMatch(rollback -> !has(rollback, ActionEffect.HURTS));
+        return hasFix(done) || isRolledBackPastTheCause(done);
     }
 
     /// Whether something besides the change log points to the cause.
@@ -129,13 +124,11 @@ public record Drill(
                 .anyMatch(action -> action.verb() != ActionType.ROLL_BACK && has(action, ActionEffect.FIXES));
     }
 
-    private Stream<OperatorAction> rollbacksPastTheCause(List<OperatorAction> done) {
+    private boolean isRolledBackPastTheCause(List<OperatorAction> done) {
         return scenario.changes().stream()
                 .filter(change -> cause.since().contains(change.id()))
                 .flatMap(change -> change.release().stream())
-                .filter(guilty -> running(guilty.service(), done) < guilty.number())
-                .map(guilty -> new OperatorAction(
-                        ActionType.ROLL_BACK, guilty.service().id()));
+                .anyMatch(guilty -> running(guilty.service(), done) < guilty.number());
     }
 
     private int running(ShopService service, List<OperatorAction> done) {

@@ -235,7 +235,7 @@ final class DrillFile {
                 seen.when().stream()
                         .flatMap(each -> DrillEventAndClueParser.clue(each).stream())
                         .toList(),
-                seen.asks(),
+                seen.asks().stream().findFirst().orElse(""),
                 seen.says(),
                 seen.misleads(),
                 seen.but(),

@@ -3,11 +3,11 @@ package onsite.incident.drill;
 import java.util.List;
 import java.util.Optional;
 
-/// An observable symptom of an incident, and the interviewer's description of it.
+/// An observable symptom of an incident, and the debrief's description of it.
 ///
 /// @param decides whether it points to the root cause; if so, it has a clue
 /// @param when evidence that matches any of these shows it
-/// @param asks sample questions that ask for it in a conversation
+/// @param asks the question that it answers
 /// @param misleads the wrong conclusion that it invites
 /// @param but why that's wrong
 /// @param line in the drill's file
@@ -15,14 +15,13 @@ public record IncidentSignal(
         String id,
         boolean decides,
         List<EvidencePattern> when,
-        List<String> asks,
+        String asks,
         String says,
         Optional<String> misleads,
         Optional<String> but,
         int line) {
     public IncidentSignal {
         when = List.copyOf(when);
-        asks = List.copyOf(asks);
     }
 
     public boolean isShownBy(Evidence evidence) {

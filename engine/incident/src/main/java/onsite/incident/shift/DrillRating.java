@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import onsite.coach.memory.Rating;
 
-/// The inputs to a drill's rating, with a running shop or as a conversation.
+/// The inputs to a drill's rating.
 ///
 /// @param fine whether customers were fine in the end
 /// @param fixed whether the root cause was gone, too

@@ -10,15 +10,13 @@ import onsite.incident.drill.OperatorAction;
 /// A stored event of a drill or a capacity exercise. The names of the records and their components are part of the data
 /// format.
 public sealed interface ShiftEvent {
-    /// Seconds since the start of the shift or the conversation.
+    /// Seconds since the start of the shift.
     int second();
 
     /// @param exercise such as `drill:checkout-fails`
-    /// @param talk present for a conversation
-    /// @param round the id of a conversation's mock round, if it has one
+    /// @param round the id of the mock round that a shift was started for
     /// @param seed of a shift, for [onsite.incident.drill.Drill#drawn]
-    record Begin(int second, String exercise, Optional<String> talk, Optional<String> round, Optional<Integer> seed)
-            implements ShiftEvent {}
+    record Begin(int second, String exercise, Optional<String> round, Optional<Integer> seed) implements ShiftEvent {}
 
     /// The shop is up.
     ///
@@ -49,6 +47,9 @@ public sealed interface ShiftEvent {
 
     /// The last action was rejected, and `text` says why.
     record Refused(int second, String text) implements ShiftEvent {}
+
+    /// The candidate opened a signal. Only a mock round stores this, for its interviewer.
+    record Look(int second, String text) implements ShiftEvent {}
 
     /// The candidate pinned evidence.
     ///
@@ -104,13 +105,7 @@ public sealed interface ShiftEvent {
     record Postmortem(int second, Optional<String> cause, Optional<String> response, Optional<String> changes)
             implements ShiftEvent {}
 
-    /// A chat message in a conversation.
-    ///
-    /// @param signal the id of the signal that it asks for
-    /// @param maybe possible matches, one per line
-    record Say(int second, String text, Optional<String> signal, Optional<String> maybe) implements ShiftEvent {}
-
-    /// @param guess the expected vote after a conversation, or a capacity exercise's answers, separated by spaces
+    /// @param guess a capacity exercise's answers, separated by spaces
     record Guess(int second, String guess) implements ShiftEvent {}
 
     /// The measurements of a load test.
