@@ -25,6 +25,7 @@ import onsite.app.platform.pasted.PastedQuestion;
 import onsite.app.platform.problemlists.PersonalList;
 import onsite.app.platform.registry.CustomExercise;
 import onsite.app.platform.registry.ExerciseNote;
+import onsite.app.platform.retired.RetiredPages;
 import onsite.app.platform.rounds.DebriefStore;
 import onsite.app.platform.rounds.KeptMeasurement;
 import onsite.app.platform.rounds.MockEventLog;
@@ -86,6 +87,7 @@ public final class JournalKinds implements JournalSchema {
                 PracticeEntry.KIND,
                 PracticeEntryLog.CORRECTIONS,
                 DebriefStore.COACH,
+                RetiredPages.KIND,
                 ReviewEntries.KIND,
                 ReviewEntries.PULL_REQUESTS,
                 RoundEntries.LINES,

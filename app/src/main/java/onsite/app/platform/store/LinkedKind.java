@@ -16,6 +16,7 @@ public enum LinkedKind implements KebabCaseEnum {
     DESIGN_INTERVIEW,
     CODE_REVIEW,
     PULL_REQUEST,
+    RETIRED,
     ASSISTED,
     SHIFT,
     OFFER,

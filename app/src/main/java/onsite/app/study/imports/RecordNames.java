@@ -51,6 +51,7 @@ final class RecordNames {
             name("pull-request", "pull request review"),
             name("assisted", "assisted round"),
             name("shift", "drill"),
+            name("retired", "discontinued exercise"),
             name("negotiation", "negotiation"),
             name("debrief", "debrief"),
             name("coach", new Noun("talk with the coach", "talks with the coach")),

@@ -22,6 +22,7 @@ final class RoundFamilies {
             LinkedKind.DESIGN_INTERVIEW,
             LinkedKind.CODE_REVIEW,
             LinkedKind.PULL_REQUEST,
+            LinkedKind.RETIRED,
             LinkedKind.ASSISTED,
             LinkedKind.SHIFT);
 
@@ -67,6 +68,9 @@ final class RoundFamilies {
 
     private static String name(EntryRow start) {
         JsonNode event = start.json();
+        if (start.kind().equals(LinkedKind.RETIRED.word())) {
+            return event.path("title").asText();
+        }
         if (!start.kind().equals(LinkedKind.SESSION.word())) {
             return Stream.of("design", "slug", "exercise")
                     .map(field -> event.path(field).asText())
