@@ -13,6 +13,7 @@
     <dependency><groupId>onsite</groupId><artifactId>coach</artifactId></dependency>
     <dependency><groupId>onsite</groupId><artifactId>career</artifactId></dependency>
     <dependency><groupId>onsite</groupId><artifactId>codebase</artifactId></dependency>
+    <dependency><groupId>onsite</groupId><artifactId>incident</artifactId></dependency>
     <dependency><groupId>onsite</groupId><artifactId>localmodels</artifactId></dependency>
     <dependency><groupId>onsite</groupId><artifactId>interviewer</artifactId></dependency>
     <dependency><groupId>onsite</groupId><artifactId>simulation</artifactId></dependency>

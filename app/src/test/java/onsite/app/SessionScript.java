@@ -6,12 +6,10 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import onsite.app.RecordedCandidate.MovedClock;
 import onsite.app.exercises.assisted.AssistedEntries;
 import onsite.app.exercises.codereview.ReviewEntries;
-import onsite.app.exercises.incident.ShiftEntries;
 import onsite.app.exercises.systemdesign.DesignEntries;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.session.SessionEventLog;
@@ -23,7 +21,6 @@ import onsite.codebase.assisted.round.AssistedEvent;
 import onsite.codebase.review.ProgramReview;
 import onsite.codebase.review.ReviewEvent;
 import onsite.exercise.ExerciseId;
-import onsite.incident.drill.DrillCatalog;
 
 /// How [SessionContractTest] goes through one type of timed session, on its cheapest exercise.
 @SuppressWarnings("ImmutableEnumChecker") // its maps and entry kinds never change
@@ -110,28 +107,6 @@ public enum SessionScript {
         @Override
         public String solution() {
             return "Reference solution";
-        }
-    },
-
-    DRILL("drill:every-other-customer", ShiftEntries.KIND, Map.of("talk", "yes"), "key of orders to 7") {
-        @Override
-        public void work(Candidate candidate, String room) throws Exception {
-            candidate.post(new Form(room + "/talk/do", Map.of("words", "set key of orders to 7")));
-        }
-
-        @Override
-        public Form lastForm(Candidate candidate, String room) {
-            return new Form(room + "/talk/end", Map.of());
-        }
-
-        @Override
-        public String solution() {
-            return Objects.requireNonNull(DrillCatalog.read(TestContent.FEW)
-                            .drills()
-                            .get(exercise().slug()))
-                    .cause()
-                    .says()
-                    .strip();
         }
     };
 

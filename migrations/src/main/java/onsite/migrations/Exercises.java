@@ -9,6 +9,7 @@ import onsite.exercise.ExerciseId;
 import onsite.exercise.Problem;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.RoundType;
+import onsite.incident.drill.Drill;
 import onsite.interviewer.Brief;
 import onsite.systemdesign.DesignInterview;
 
@@ -52,6 +53,10 @@ public interface Exercises {
     }
 
     default Optional<DesignInterview> design(Slug slug) {
+        return Optional.empty();
+    }
+
+    default Optional<Drill> drill(Slug slug) {
         return Optional.empty();
     }
 

@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.util.List;
 import onsite.migrations.advice.Debrief;
 import onsite.migrations.designs.DesignConversion;
+import onsite.migrations.drills.DrillConversion;
 import onsite.migrations.json.Database;
 import onsite.migrations.json.Journal;
 import onsite.migrations.records.Judgements;
@@ -60,6 +61,7 @@ record Format234(Exercises exercises) implements JavaMigration {
             PayRecords.convert(journal);
             SessionEvents.convert(journal);
             new SessionScores(journal, exercises).store();
+            new DrillConversion(journal, exercises).run();
             new DesignConversion(journal, exercises).run(); // it reads the rounds' old events
             new RoundConversion(journal, exercises).run();
             Debrief.storeOtherReadings(journal);

@@ -57,8 +57,9 @@ class KeptCommandsTest {
             help = help(command);
             Matcher now = SYNOPSIS.matcher(help);
             if (now.find()) {
+                // A drill is no longer held as a conversation. DrillTest checks what --talk says instead.
                 Synopsis.of(now.group(1))
-                        .lost(Synopsis.of(line.replaceFirst("^onsite", "")))
+                        .lost(Synopsis.of(line.replaceFirst("^onsite", "").replace(" [--talk]", "")))
                         .forEach(difference -> lost.add(command + ": " + difference));
             } else {
                 lost.add(command + " is missing");

@@ -102,6 +102,10 @@ class KeptRequestsTest {
         String[] answered = before.answer().split(" ", 3);
         HttpResponse<String> now =
                 send(api, asked[0], asked[1].replace("LATEST", latest), asked.length > 2 ? asked[2] : "");
+        if (before.request().matches("POST /api/v1/drill .*\"talk\": true.*")) {
+            // A drill is no longer held as a conversation.
+            return now.statusCode() == 422 && now.body().contains("Mock → Incident") ? List.of() : List.of(now.body());
+        }
         int status = before.status();
         if (status < 300 && now.statusCode() / 100 == 3) {
             now = api.get(to(api, now));

@@ -50,6 +50,14 @@ public record Debrief(
         }
     }
 
+    /// As Markdown; empty if the subject has no reading.
+    public static Optional<String> textOfReading(Journal journal, String subject) {
+        return journal.current("reading", subject)
+                .flatMap(entry -> Database.attempt(() -> of(subject, Json.read(entry.body(), Reading.class))))
+                .map(Debrief::text)
+                .filter(text -> !text.isEmpty());
+    }
+
     private static Debrief of(String subject, Reading reading) {
         var advice = new Advice();
         advice.feedback(reading);

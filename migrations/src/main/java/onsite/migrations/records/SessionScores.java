@@ -10,15 +10,14 @@ import onsite.migrations.json.Database;
 import onsite.migrations.json.Journal;
 import onsite.migrations.json.Json;
 
-/// Stores the scores of finished code reviews, assisted rounds and drill conversations. Before format 227, their pages
-/// computed them. It reads the events as [SessionEvents] leaves them.
+/// Stores the scores of finished code reviews and assisted rounds. Before format 227, their pages computed them.
+/// It reads the events as [SessionEvents] leaves them.
 public record SessionScores(Journal journal, Exercises exercises) {
     private static final String KIND = "session-score";
 
     public void store() {
         store("code-review", "reviews:", "slug");
         store("assisted", "assisted:", "slug");
-        store("shift", "", "exercise");
         for (String review : journal.sessions("code-review").keySet()) {
             journal.entries(KIND, review).forEach(score -> journal.rewrite(score, this::nameRows));
         }

@@ -59,7 +59,7 @@ final class OnCallTest {
             type(page.locator("#verb"), "Take out");
             type(page.locator("#target-take_out"), "orders-2");
             use(page.locator(".answering .act button"), "Enter");
-            assertThat(page.locator("#talk-log")).containsText("orders-2 no longer gets work");
+            assertThat(page.locator("#shift-log")).containsText("orders-2 no longer gets work");
             use(page.locator("[data-opens=ending]"), "Enter");
             use(page.locator("#ending .primary"), "Enter");
 
@@ -76,14 +76,37 @@ final class OnCallTest {
 
     @Test
     @Tag("long")
-    void aConversationOnAPhone(Stage stage) {
-        try (Visit visit = stage.visit(Look.PHONE)) {
-            Page page = visit.open("/drill/every-other-customer").page();
-            use(visit.button("Talk it through instead"), "Enter");
-            type(page.locator("#say"), "restart payments\n");
-            assertThat(page.locator("#talk-log")).containsText("I'd restart payments.");
-            assertThat(page.locator("#say")).isEmpty();
-            visit.seeNoBarrier("a conversation about an incident");
+    void aMockRoundHasItsInterviewerBesideTheConsole(Stage stage) {
+        try (Visit visit = stage.visit()) {
+            Page page = visit.open("/mocks").page();
+            page.evaluate("() => document.querySelector('button[value=incident]').click()");
+            page.locator("#pain, h1:has-text('too busy')").waitFor();
+            assumeTrue(page.locator("#pain").isVisible(), "this computer is too busy for a shop");
+
+            use(visit.button("Ask me a question"), "Enter");
+            assertThat(page.locator("#talk-log .latest")).containsText("Who's affected");
+            type(page.locator("#own-question"), "Nobody yet.\n");
+            assertThat(page.locator("#talk-log .me[id]")).containsText("Nobody yet.");
+            page.locator("#acknowledge").waitFor();
+            visit.seeNoBarrier("the console in a mock round");
+            shots(page, "console");
+
+            use(page.locator("#session-head button"), "Enter");
+            use(page.locator("#ending .primary"), "Enter");
+            type(page.locator("#where"), "Orders");
+            type(page.locator("#what"), "Servers have");
+            type(page.locator("#since"), "I don");
+            use(page.locator(".naming .primary"), "Enter");
+            assertThat(page.locator("#standing")).hasText("This round gets no grade.");
+            shots(page, "debrief");
+            visit.seeNoBarrier("the debrief of an incident round");
+        }
+    }
+
+    private static void shots(Page page, String name) {
+        for (int width : new int[] {390, 1000, 1360}) {
+            page.setViewportSize(width, 820);
+            page.screenshot(new Page.ScreenshotOptions().setFullPage(true).setPath(java.nio.file.Path.of("/tmp/drill/" + name + width + ".png")));
         }
     }
 }

@@ -12,6 +12,7 @@ import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.registry.LazyContent;
+import onsite.app.platform.retired.RetiredPages;
 import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.FormattedTime;
 import onsite.app.platform.web.PageLayout.Section;
@@ -44,7 +45,8 @@ public final class DrillPages implements Routes {
             Optional<String> running,
             boolean own,
             Optional<Integer> position,
-            List<Past> past) {
+            List<Past> past,
+            List<RetiredPages.Link> retired) {
 
         /// Whether it's a capacity exercise in which the candidate runs their own load tests.
         public boolean measures() {
@@ -113,7 +115,10 @@ public final class DrillPages implements Routes {
                 running.map(Attempt::address),
                 running.filter(it -> it.exercise().equals(exercise.id().text())).isPresent(),
                 shops.line().position(user.person(), exercise.id()),
-                past);
+                past,
+                new RetiredPages(app).past(user, exercise.id().kind()).stream()
+                        .filter(link -> link.address().startsWith(ExerciseRegistry.address(exercise.id()) + "/"))
+                        .toList());
     }
 
     private static String name(Drill drill, Attempt attempt) {
@@ -153,6 +158,9 @@ public final class DrillPages implements Routes {
     }
 
     private void show(Context context) {
+        if (new RetiredPages(app).show(context)) {
+            return;
+        }
         DrillService drills = drills(context);
         Drill drill = drills.drill(context.pathParam("slug"));
         Optional<OnCallActions> onCall = ShiftRoutes.onCall(drills, context);

@@ -59,5 +59,6 @@
     </ul>
   </aside>
   @endif
+  @template.platform.retired.past(links = view.retired())
 </div>
 `)

@@ -19,6 +19,8 @@ import onsite.exercise.ExerciseInfo;
 import onsite.exercise.Problem;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.RoundType;
+import onsite.incident.drill.Drill;
+import onsite.incident.drill.DrillCatalog;
 import onsite.interviewer.Brief;
 import onsite.migrations.Exercises;
 import onsite.systemdesign.DesignInterview;
@@ -31,6 +33,7 @@ final class ContentForMigrations implements Exercises {
     private @Nullable LoadedContent content;
     private @Nullable Map<ExerciseId, ExerciseInfo> exercises;
     private @Nullable DesignInterviewCatalog designs;
+    private @Nullable DrillCatalog drills;
 
     ContentForMigrations(CommandContext context) {
         this.context = context;
@@ -95,6 +98,14 @@ final class ContentForMigrations implements Exercises {
             designs = DesignInterviewCatalog.read(content().root());
         }
         return Optional.ofNullable(designs.interviews().get(slug));
+    }
+
+    @Override
+    public synchronized Optional<Drill> drill(Slug slug) {
+        if (drills == null) {
+            drills = DrillCatalog.read(content().root());
+        }
+        return Optional.ofNullable(drills.drills().get(slug));
     }
 
     @Override

@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import onsite.app.ApiClient;
 import onsite.app.OldRows;
@@ -23,9 +22,6 @@ import onsite.app.platform.command.CommandContext;
 import onsite.app.platform.store.PersonId;
 import onsite.app.platform.store.Store;
 import onsite.app.platform.store.SubmissionId;
-import onsite.incident.drill.DrillCatalog;
-import onsite.incident.drill.IncidentSignal;
-import org.jsoup.Jsoup;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -160,36 +156,11 @@ class DrillTest {
     }
 
     @Test
-    void aConversationIsAMockRoundWhoseResultAReaderDoesNotChange() throws Exception {
-        String room = post(post("/mocks/single", Map.of("type", "incident")), Map.of());
-        IncidentSignal decisive =
-                DrillCatalog.read(TestContent.FEW).drills().values().iterator().next().signals().stream()
-                        .filter(IncidentSignal::decides)
-                        .findFirst()
-                        .orElseThrow();
-        post(room + "/talk/say", Map.of("text", decisive.asks().getFirst().toLowerCase(Locale.ROOT)));
-        post(room + "/talk/say", Map.of("text", "I'd take out orders 2."));
-        post(room + "/talk/do", Map.of("words", "set key of orders to", "amount", "7"));
-        post(room + "/talk/cause", CAUSE);
-        post(room + "/talk/say", Map.of("text", "I would hope for the best."));
-        post(room + "/talk/end", Map.of());
-        assertThat(page(room))
-                .contains(
-                        "That's a yes.", " of 20", "You removed the cause.", "take out orders-2", "You asked for 1 of");
-        assertThat(Jsoup.parse(api.get("/mocks").body()).select("#debriefs").text())
-                .contains("Yes");
-
-        new PastedReadings(api).read("shift/" + room.replaceFirst(".*/", ""), ScriptedReader.grading("strong no"));
-        assertThat(page(room)).contains("That's a yes.", "Strong no");
-    }
-
-    @Test
-    void guessingTheRepairAndTheCauseIsNoYes() throws Exception {
-        String room = post(DRILL, Map.of("talk", "yes"));
-        post(room + "/talk/do", Map.of("words", "set key of orders to 7"));
-        post(room + "/talk/cause", CAUSE);
-        post(room + "/talk/end", Map.of());
-        assertThat(page(room)).contains("That's a no.", "Points 13 of 20");
+    void askingForAConversationSaysWhatToDoInstead() throws Exception {
+        Ran.assertRefused(run("drill", "start", "every-other-customer", "--talk"), "leave out --talk, or choose Mock");
+        HttpResponse<String> refused = api.post("/api/v1/drill", "{\"drill\": \"every-other-customer\", \"talk\": true}");
+        assertThat(refused.statusCode()).isEqualTo(422);
+        assertThat(refused.body()).contains("choose Mock → Incident");
     }
 
     @Test

@@ -48,8 +48,6 @@ class IncidentAttemptLogTest {
     void everyEventKeepsItsStoredFields() {
         List<String> rows = List.of(
                 "type=begin&exercise=drill:a&seed=12",
-                "type=begin&exercise=drill:a",
-                "type=begin&exercise=drill:a&talk=yes&round=r",
                 "type=ready&clock=27093",
                 "type=seconds&text=a",
                 "type=page&text=a",
@@ -71,8 +69,6 @@ class IncidentAttemptLogTest {
                 "type=cause&where=a&what=b&since=c",
                 "type=postmortem&response=a",
                 "type=postmortem&cause=a&response=b&changes=c",
-                "type=say&text=a&signal=b",
-                "type=say&text=a&maybe=b\nc",
                 "type=guess&guess=3 0",
                 "type=run&load=1&servers=2&pool=3&answered=4&failed=5&missed=6&median=7&p99=1234567"
                         + "&paying=9&connections=10&waiting=11&charged=12");
@@ -84,9 +80,7 @@ class IncidentAttemptLogTest {
         Optional<String> a = Optional.of("a");
         assertThat(events)
                 .containsExactly(
-                        new ShiftEvent.Begin(7, "drill:a", none, none, Optional.of(12)),
-                        new ShiftEvent.Begin(7, "drill:a", none, none, Optional.empty()),
-                        new ShiftEvent.Begin(7, "drill:a", Optional.of("yes"), Optional.of("r"), Optional.empty()),
+                        new ShiftEvent.Begin(7, "drill:a", none, Optional.of(12)),
                         new ShiftEvent.Ready(7, OptionalInt.of(27093)),
                         new ShiftEvent.Seconds(7, "a"),
                         new ShiftEvent.Page(7, "a"),
@@ -108,12 +102,11 @@ class IncidentAttemptLogTest {
                         new ShiftEvent.Cause(7, "a", "b", "c"),
                         new ShiftEvent.Postmortem(7, none, a, none),
                         new ShiftEvent.Postmortem(7, a, Optional.of("b"), Optional.of("c")),
-                        new ShiftEvent.Say(7, "a", Optional.of("b"), none),
-                        new ShiftEvent.Say(7, "a", none, Optional.of("b\nc")),
                         new ShiftEvent.Guess(7, "3 0"),
                         new ShiftEvent.Run(7, 1, 2, 3, 4, 5, 6, 7, 1234567, 9, 10, 11, 12));
+        // No old format had a Look.
         assertThat(events.stream().map(Object::getClass).distinct())
-                .hasSameSizeAs(ShiftEvent.class.getPermittedSubclasses());
+                .hasSize(ShiftEvent.class.getPermittedSubclasses().length - 1);
     }
 
     @Test

@@ -221,16 +221,18 @@ final class Belongings {
         own("/assisted/{slug}/{id}", send("/assisted/payouts", Map.of()));
         own("/reviews/{slug}/{id}", send("/reviews/problems", Map.of("language", "python")));
         own("/reviews/changes/{id}", send("/reviews/changes", Map.of("language", "python")));
-        own("/drill/{slug}/{id}", send("/drill/every-other-customer", Map.of("talk", "1")));
+        own("/drill/{slug}/{id}", "/drill/every-other-customer/" + failedShift("drill:every-other-customer"));
+        own("/capacity/{slug}/{id}", "/capacity/third-server/" + failedShift("capacity:third-server"));
+    }
 
+    private SubmissionId failedShift(String exercise) {
         SubmissionId shift = nextId();
-        var begun =
-                new ShiftEvent.Begin(0, "capacity:third-server", Optional.empty(), Optional.empty(), Optional.empty());
+        var begun = new ShiftEvent.Begin(0, exercise, Optional.empty(), Optional.empty());
         var ended = new ShiftEvent.End(0, Optional.of(ShiftEvent.Ending.BROKEN), Optional.of(PRIVATE));
         var shifts = new SessionEventLog<>(group.store().journal(member.person()), ShiftEntries.KIND);
         shifts.append(shift, new TimedEvent<>(begun, Instant.now()));
         shifts.append(shift, new TimedEvent<>(ended, Instant.now()));
-        own("/capacity/{slug}/{id}", "/capacity/third-server/" + shift);
+        return shift;
     }
 
     private void jobSearch() throws Exception {

@@ -447,7 +447,7 @@ class MembersTest {
         var shifts = new SessionEventLog<>(one.store().journal(member("Otto").person()), ShiftEntries.KIND);
         SubmissionId id = SubmissionId.next(CLOCK.instant(), new SecureRandom());
         var begun =
-                new ShiftEvent.Begin(0, "capacity:third-server", Optional.empty(), Optional.empty(), Optional.empty());
+                new ShiftEvent.Begin(0, "capacity:third-server", Optional.empty(), Optional.empty());
         shifts.append(id, new TimedEvent<>(begun, CLOCK.instant()));
         String page = "/capacity/third-server/" + id;
 

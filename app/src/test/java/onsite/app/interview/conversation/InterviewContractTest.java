@@ -82,6 +82,7 @@ class InterviewContractTest {
     static Stream<String> otherFormats() {
         return FORMATS.all().stream()
                 .filter(format -> format.script().isPresent())
+                .filter(format -> !format.kind().equals(ExerciseRegistry.DRILL)) // DrillRoundTest starts its shop
                 .map(RoundFormat::id)
                 .filter(id -> !id.equals(CHEAP));
     }

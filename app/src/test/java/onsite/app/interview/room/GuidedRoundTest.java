@@ -151,6 +151,7 @@ class GuidedRoundTest {
     static Stream<String> formatsWithAScript() {
         return FORMATS.all().stream()
                 .filter(format -> format.script().isPresent())
+                .filter(format -> !format.kind().equals(ExerciseRegistry.DRILL)) // DrillRoundTest starts its shop
                 .map(RoundFormat::id);
     }
 

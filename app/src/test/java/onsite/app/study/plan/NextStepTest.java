@@ -229,7 +229,7 @@ class NextStepTest {
         tools.put("integration", "#submit");
         tools.put("sql", "#submit");
 
-        tools.put("drill", "button:contains(Talk it through)");
+        tools.put("drill", "li:contains(The pager rings)");
         tools.put("stories", "#story-form textarea");
         assertThat(examples.keySet()).containsExactlyInAnyOrderElementsOf(tools.keySet());
         for (var example : examples.entrySet()) {

@@ -47,7 +47,7 @@ public record EvaluatedAction(
     }
 
     /// How many actions it took to remove the cause; 0 if none did.
-    static int tries(List<Outcome> outcomes) {
+    public static int tries(List<Outcome> outcomes) {
         return (int) outcomes.stream()
                 .limit(outcomes.indexOf(Outcome.FIXED) + 1L)
                 .filter(it -> it != Outcome.TIDIED)
@@ -55,7 +55,7 @@ public record EvaluatedAction(
     }
 
     /// Whether an action reverts one of the earlier ones.
-    static boolean undoes(OperatorAction action, List<OperatorAction> earlier) {
+    public static boolean undoes(OperatorAction action, List<OperatorAction> earlier) {
         Optional<ActionType> opposite = switch (action.verb()) {
             case SWITCH_ON -> Optional.of(ActionType.SWITCH_OFF);
             case SWITCH_OFF -> Optional.of(ActionType.SWITCH_ON);
@@ -71,7 +71,7 @@ public record EvaluatedAction(
     }
 
     /// Returns the collateral damage that doesn't show as failed requests.
-    static Optional<String> damage(Drill drill, OperatorAction action) {
+    public static Optional<String> damage(Drill drill, OperatorAction action) {
         return drill.remedy(action).flatMap(AuthoredActionOutcome::damage).or(action::damage);
     }
 }

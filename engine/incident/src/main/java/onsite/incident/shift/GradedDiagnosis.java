@@ -36,7 +36,7 @@ public record GradedDiagnosis(Part where, Part what, Part since) {
                 new Question("since", "Which change or event is most to blame?", drill.sinceChoices()));
     }
 
-    static GradedDiagnosis of(Drill drill, Optional<ShiftEvent.Cause> named) {
+    public static GradedDiagnosis of(Drill drill, Optional<ShiftEvent.Cause> named) {
         List<Question> questions = questions(drill);
         RootCause cause = drill.cause();
         return new GradedDiagnosis(

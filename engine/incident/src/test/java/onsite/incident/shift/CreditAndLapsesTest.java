@@ -5,13 +5,9 @@ import static onsite.incident.shift.Recording.paged;
 import static onsite.incident.shift.Recording.silent;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import onsite.coach.memory.Rating;
-import onsite.coach.session.TimedEvent;
-import onsite.incident.drill.OperatorAction;
 import onsite.incident.shift.EvaluatedAction.Outcome;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,21 +55,6 @@ final class CreditAndLapsesTest {
 
         assertThat(outcomes(evaluation)).containsExactly(Outcome.HARMED, Outcome.NOTHING, Outcome.FIXED);
         assertThat(evaluation.actions().getLast().note()).startsWith("That completed the repair.");
-    }
-
-    @Test
-    void inAConversationThatRollbackIsNoFixEither() {
-        List<TimedEvent<ShiftEvent>> events = Stream.of("roll back orders", "deploy orders")
-                .map(words -> new TimedEvent<ShiftEvent>(
-                        new ShiftEvent.Action(0, OperatorAction.parse(words)), Instant.EPOCH))
-                .toList();
-        var drill = Recording.drill("autumn-sale");
-
-        assertThat(new DrillConversation(drill, events.subList(0, 1)).rating().fixed())
-                .isFalse();
-        DrillRating both = new DrillConversation(drill, events).rating();
-        assertThat(both.fixed()).isTrue();
-        assertThat(both.harmful()).isOne();
     }
 
     @Test

@@ -35,7 +35,7 @@ final class Recording {
     /// Until the pager has rung.
     static Recording silent() {
         return new Recording()
-                .add(at -> new ShiftEvent.Begin(at, "", Optional.empty(), Optional.empty(), Optional.of(0)))
+                .add(at -> new ShiftEvent.Begin(at, "", Optional.empty(), Optional.of(0)))
                 .add(at -> new ShiftEvent.Ready(at, OptionalInt.of(53880)))
                 .pass(30, 0)
                 .pass(10, 6)
@@ -65,7 +65,7 @@ final class Recording {
     static Recording overcharging(String slug, Optional<Integer> seed) {
         var shift = new Recording();
         shift.slug = slug;
-        return shift.add(at -> new ShiftEvent.Begin(at, slug, Optional.empty(), Optional.empty(), seed))
+        return shift.add(at -> new ShiftEvent.Begin(at, slug, Optional.empty(), seed))
                 .pass(30, "buy=6/0/0,statement=6/0/0")
                 .pass(15, OVERCHARGING)
                 .add(at -> new ShiftEvent.Page(at, "Charges are too high."));

@@ -3,17 +3,11 @@ package onsite.incident.shift;
 import static onsite.incident.shift.Recording.paged;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import onsite.coach.memory.Rating;
-import onsite.coach.session.TimedEvent;
-import onsite.incident.drill.ActionEffect;
-import onsite.incident.drill.Drill;
-import onsite.incident.drill.RootCause;
 import onsite.incident.drill.UserJourney;
 import org.junit.jupiter.api.Test;
 
@@ -311,42 +305,5 @@ class ShiftEvaluationTest {
                         "The record has nothing at 15:09. Your shift ran from 14:58 to 15:00.",
                         "The record doesn't show 5,000. 744 customers couldn't pay.",
                         "The first and the last failure were only 124 seconds apart.");
-    }
-
-    @Test
-    void inEveryDrillTheAuthorsRepairIsFlawlessInAConversation() {
-        assertThat(Recording.DRILLS.drills()).isNotEmpty();
-        for (Drill drill : Recording.DRILLS.drills().values()) {
-            List<ShiftEvent> events = new ArrayList<>();
-            drill.signals()
-                    .forEach(signal ->
-                            events.add(new ShiftEvent.Say(0, "", Optional.of(signal.id()), Optional.empty())));
-            drill.remedies().stream()
-                    .filter(it -> it.effect() == ActionEffect.FIXES)
-                    .limit(1)
-                    .forEach(it -> events.add(new ShiftEvent.Action(0, it.action())));
-            RootCause cause = drill.cause();
-            events.add(new ShiftEvent.Cause(
-                    0,
-                    cause.where().getFirst().choice().id(),
-                    cause.what().getFirst().choice().id(),
-                    cause.since().getFirst()));
-            assertThat(conversation(drill, events).rating().level())
-                    .as(drill.name())
-                    .isEqualTo(Rating.EASY);
-            var answer = new ShiftEvent.Say(0, "With an alert.", Optional.empty(), Optional.empty());
-            events.add(answer);
-            assertThat(conversation(drill, events).lacks()).containsExactly("an answer to every follow-up question");
-            events.add(answer);
-            assertThat(conversation(drill, events).lacks()).isEmpty();
-        }
-    }
-
-    private static DrillConversation conversation(Drill drill, List<ShiftEvent> events) {
-        return new DrillConversation(
-                drill,
-                events.stream()
-                        .map(event -> new TimedEvent<>(event, Instant.EPOCH))
-                        .toList());
     }
 }

@@ -29,7 +29,7 @@ final class ShiftRecorder {
         this.drill = drill;
         this.shop = shop;
         events.add(new ShiftEvent.Begin(
-                0, "drill:" + drill.slug().text(), Optional.empty(), Optional.empty(), Optional.of(seed)));
+                0, "drill:" + drill.slug().text(), Optional.empty(), Optional.of(seed)));
         add(second -> new ShiftEvent.Ready(second, OptionalInt.of(shop.clock(0).toSecondOfDay())));
     }
 
