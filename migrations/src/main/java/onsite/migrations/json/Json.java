@@ -27,6 +27,7 @@ import java.util.Arrays;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import onsite.exercise.ExerciseId;
 import onsite.exercise.KebabCaseEnum;
 import onsite.interviewer.Topic;
 
@@ -36,6 +37,7 @@ public final class Json {
             .annotationIntrospector(new Ids())
             .addModule(new Jdk8Module())
             .addModule(times())
+            .addModule(new SimpleModule("ids").addSerializer(ExerciseId.class, exerciseIds()))
             .disable(MapperFeature.AUTO_DETECT_IS_GETTERS)
             .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
             .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
@@ -102,12 +104,27 @@ public final class Json {
         }
     }
 
+    private static StdDelegatingSerializer exerciseIds() {
+        return new StdDelegatingSerializer(new StdConverter<ExerciseId, String>() {
+            @Override
+            public String convert(ExerciseId id) {
+                return id.text();
+            }
+        });
+    }
+
     private static SimpleModule times() {
         return new SimpleModule()
                 .addSerializer(Duration.class, new StdDelegatingSerializer(new StdConverter<Duration, Long>() {
                     @Override
                     public Long convert(Duration duration) {
                         return duration.toMillis();
+                    }
+                }))
+                .addSerializer(Instant.class, new StdDelegatingSerializer(new StdConverter<Instant, Long>() {
+                    @Override
+                    public Long convert(Instant time) {
+                        return time.toEpochMilli();
                     }
                 }))
                 .addDeserializer(Duration.class, new StdDelegatingDeserializer<>(new StdConverter<Long, Duration>() {
