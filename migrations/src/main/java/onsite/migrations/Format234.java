@@ -13,6 +13,7 @@ import onsite.migrations.records.PayRecords;
 import onsite.migrations.records.SessionEvents;
 import onsite.migrations.records.SessionScores;
 import onsite.migrations.records.SmallRecords;
+import onsite.migrations.rounds.RetiredRounds;
 import onsite.migrations.rounds.RoundConversion;
 import org.flywaydb.core.api.MigrationVersion;
 import org.flywaydb.core.api.migration.Context;
@@ -64,6 +65,7 @@ record Format234(Exercises exercises) implements JavaMigration {
             new DrillConversion(journal, exercises).run();
             new DesignConversion(journal, exercises).run(); // it reads the rounds' old events
             new RoundConversion(journal, exercises).run();
+            new RetiredRounds(journal).run();
             Debrief.storeOtherReadings(journal);
             journal.entries("remark").forEach(journal::delete); // they're among the lines now
             REPLACED.forEach(journal::deleteAll);

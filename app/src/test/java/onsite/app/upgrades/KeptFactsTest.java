@@ -66,6 +66,9 @@ class KeptFactsTest {
     /// A loop's page and the interviewer's used to repeat this. Now only the round's debrief has to show it.
     private static final String FRIENDS_NOTE = "Explains well, tests late";
 
+    /// The form of a drill's unfinished conversation offered these as causes. Nobody had chosen them.
+    private static final Set<String> OFFERED_CAUSES = Set.of("Payments", "Set up the Christmas page");
+
     private static final Pattern VOTE = Pattern.compile("<h\\d id=\"(?:score|state)\"[^>]*>([^<]*)");
     private static final Pattern NEXT_PAGE = Pattern.compile("rel=\"next\" href=\"([^\"#]*[?;]page=[^\"#]*)");
     private static final TimeZone ZONE = TimeZone.getDefault();
@@ -170,6 +173,9 @@ class KeptFactsTest {
     private static boolean showsOtherwise(ApiClient api, String address, String text, String fact) throws Exception {
         if (address.equals("/interview/two-sum")) {
             return fact.equals("Accepted"); // it was in the table of what earns points
+        }
+        if (OFFERED_CAUSES.contains(fact) && text.contains("Onsite no longer offers it")) {
+            return !text.contains("My diagnosis");
         }
         if (text.contains("The clock has stopped")) {
             // A paused round hides its conversation. Only the form for confirming notes quoted it.

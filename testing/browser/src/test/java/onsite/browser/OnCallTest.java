@@ -78,8 +78,8 @@ final class OnCallTest {
     @Tag("long")
     void aMockRoundHasItsInterviewerBesideTheConsole(Stage stage) {
         try (Visit visit = stage.visit()) {
-            Page page = visit.open("/mocks").page();
-            page.evaluate("() => document.querySelector('button[value=incident]').click()");
+            Page page = visit.open("/mocks/ready?type=incident").page();
+            use(visit.button("Start the round"), "Enter");
             page.locator("#pain, h1:has-text('too busy')").waitFor();
             assumeTrue(page.locator("#pain").isVisible(), "this computer is too busy for a shop");
 
@@ -89,7 +89,6 @@ final class OnCallTest {
             assertThat(page.locator("#talk-log .me[id]")).containsText("Nobody yet.");
             page.locator("#acknowledge").waitFor();
             visit.seeNoBarrier("the console in a mock round");
-            shots(page, "console");
 
             use(page.locator("#session-head button"), "Enter");
             use(page.locator("#ending .primary"), "Enter");
@@ -98,15 +97,7 @@ final class OnCallTest {
             type(page.locator("#since"), "I don");
             use(page.locator(".naming .primary"), "Enter");
             assertThat(page.locator("#standing")).hasText("This round gets no grade.");
-            shots(page, "debrief");
             visit.seeNoBarrier("the debrief of an incident round");
-        }
-    }
-
-    private static void shots(Page page, String name) {
-        for (int width : new int[] {390, 1000, 1360}) {
-            page.setViewportSize(width, 820);
-            page.screenshot(new Page.ScreenshotOptions().setFullPage(true).setPath(java.nio.file.Path.of("/tmp/drill/" + name + width + ".png")));
         }
     }
 }
