@@ -115,6 +115,8 @@ class GroupJudgingTest {
             assertThat(page.statusCode()).isEqualTo(409);
             assertThat(page.body()).contains("number 3 in line", "Leave the line");
 
+            aMockRoundWaitsWithItsClockStopped(group.signedIn("Dee"));
+
             ada.form(path, Map.of("line", "leave"));
             assertThat(location(ada.form(path, Map.of("line", "stay")))).isEqualTo(path);
             group.signedIn("Early 1").form(shop + "/end", Map.of());
@@ -122,6 +124,14 @@ class GroupJudgingTest {
             assertThat(location(ben.form(path, Map.of()))).startsWith(path + "/");
             assertThat(cy.get(path).body()).contains("next in line");
         }
+    }
+
+    private static void aMockRoundWaitsWithItsClockStopped(ApiClient api) throws Exception {
+        String entrance = location(api.form("/mocks/single", Map.of("type", "incident")));
+        var page = api.send(api.to(entrance).header("Accept", "text/html").POST(BodyPublishers.noBody()));
+        assertThat(page.body()).contains("number 4 in line", "data-reloads=\"" + entrance.replaceFirst("&.*", ""));
+        String round = location(api.form(entrance, Map.of("line", "leave")));
+        assertThat(api.get(round).body()).contains("The clock has stopped");
     }
 
     private static String location(HttpResponse<String> response) {
