@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.util.List;
 import onsite.migrations.advice.Debrief;
 import onsite.migrations.designs.DesignConversion;
+import onsite.migrations.drills.DrillConversion;
 import onsite.migrations.json.Database;
 import onsite.migrations.json.Journal;
 import onsite.migrations.records.Judgements;
@@ -63,6 +64,7 @@ record Format234(Exercises exercises) implements JavaMigration {
             SessionEvents.convert(journal);
             new ProgramReviewConversion(journal, exercises).run();
             new SessionScores(journal, exercises).store();
+            new DrillConversion(journal, exercises).run();
             new DesignConversion(journal, exercises).run(); // it reads the rounds' old events
             new RoundConversion(journal, exercises).run();
             new RetiredRounds(journal).run();

@@ -16,7 +16,7 @@ function askBeforeEnding(texts) {
     // What the dialog says depends on the time, and on the latest code.
     await Promise.allSettled(texts.filter((text) => !text.isSaved()).map((text) => text.save()));
     await fetchPage(location.pathname).then((html) => takeParts(html, ["ending-limit"]), () => {});
-    byId("ending-unsaved").hidden = true;
+    document.getElementById("ending-unsaved")?.setAttribute("hidden", "");
     /** @type {HTMLDialogElement} */ (byId(ask)).showModal();
   });
 }

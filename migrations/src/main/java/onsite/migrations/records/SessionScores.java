@@ -8,14 +8,13 @@ import onsite.migrations.json.Database;
 import onsite.migrations.json.Journal;
 import onsite.migrations.json.Json;
 
-/// Stores the scores of finished assisted rounds and drill conversations. Before format 227, their pages
-/// computed them. It reads the events as [SessionEvents] leaves them.
+/// Stores the scores of finished assisted rounds. Before format 227, their pages computed them. It reads the events as
+/// [SessionEvents] leaves them.
 public record SessionScores(Journal journal, Exercises exercises) {
     private static final String KIND = "session-score";
 
     public void store() {
         store("assisted", "assisted:", "slug");
-        store("shift", "", "exercise");
     }
 
     /// @param field of the first event, which gives the exercise's id together with the prefix

@@ -21,7 +21,8 @@ public record RetiredRounds(Journal journal) {
             String kind = plan.body().path("kind").asText();
             if (kind.equals("InterviewLoopPlan")) {
                 journal.rewrite(plan, loop -> replaceInLoop(loop.at("/body/rounds"), events));
-            } else if (kind.equals("RoundPlan") && bodies(events, "Ended").findAny().isEmpty()) {
+            } else if (kind.equals("RoundPlan")
+                    && bodies(events, "Ended").findAny().isEmpty()) {
                 journal.rewrite(plan, round -> replaceInRound(round.at("/body/items"), events));
                 leaveRetiredSession(events);
             }
@@ -46,7 +47,8 @@ public record RetiredRounds(Journal journal) {
 
     private static void askForPullRequests(JsonNode planned) {
         if (planned instanceof ObjectNode item
-                && ProgramReviewConversion.EXERCISES.containsKey(item.path("exercise").asText())) {
+                && ProgramReviewConversion.EXERCISES.containsKey(
+                        item.path("exercise").asText())) {
             item.put("exercise", "reviews:changes");
         }
     }

@@ -117,7 +117,8 @@ enum WritingPlace {
     }
 
     private static String repairing(Visit visit) {
-        Page page = visit.open(visit.post("/reviews/changes", "language=python")).page();
+        Page page =
+                visit.open(visit.post("/reviews/changes", "language=python")).page();
         page.locator("tr.added .ln a").first().click();
         page.locator("#comment-text").fill("Is this right?");
         page.getByLabel("This blocks the merge").check();

@@ -100,16 +100,14 @@ public final class AssistedSessionType implements SessionType<AssistedEvent, Ass
     }
 
     @Override
-    public Optional<StartPage<AssistedRound>> startPage() {
-        return Optional.of(new StartPage<>(
-                "exercises/assisted/start", over -> over.score().result(), (_, start) -> {
-                    AssistedExercise assisted =
-                            exercises.apply(start.exercise().id().slug());
-                    return new Start(
-                            start,
-                            assisted,
-                            app.toolchains().apply(assisted.about().language()).isPresent());
-                }));
+    public StartPage<AssistedRound> startPage() {
+        return new StartPage<>("exercises/assisted/start", over -> over.score().result(), (_, start) -> {
+            AssistedExercise assisted = exercises.apply(start.exercise().id().slug());
+            return new Start(
+                    start,
+                    assisted,
+                    app.toolchains().apply(assisted.about().language()).isPresent());
+        });
     }
 
     @Override

@@ -44,8 +44,7 @@ final class ChangeChecks {
         List<String> mistakes = new ArrayList<>();
         for (PullRequest change : editions) {
             try {
-                var prover =
-                        new CommentProver(change, ExerciseRegistry.CODE_REVIEW, new ChangeGrader(shared::runner));
+                var prover = new CommentProver(change, ExerciseRegistry.CODE_REVIEW, new ChangeGrader(shared::runner));
                 mistakes.addAll(new ChangeCheck(prover).mistakes());
             } catch (CommentProver.NotRun e) {
                 mistakes.add("It can't be run in " + change.language().label() + ": " + e.getMessage());

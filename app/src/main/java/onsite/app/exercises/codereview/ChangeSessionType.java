@@ -62,12 +62,12 @@ public record ChangeSessionType(AppContext app, Supplier<ChangeCatalog> catalog)
     }
 
     @Override
-    public Optional<StartPage<ChangeRound>> startPage() {
-        return Optional.of(new StartPage<>(
+    public StartPage<ChangeRound> startPage() {
+        return new StartPage<>(
                 "exercises/codereview/start",
                 over -> over.score().headline().getLast(),
                 (user, start) -> new CodeReviewStartView(
-                        start, languages(user), new RetiredPages(app).past(user, ExerciseRegistry.REVIEWS))));
+                        start, languages(user), new RetiredPages(app).past(user, ExerciseRegistry.REVIEWS)));
     }
 
     /// The installed ones, the candidate's usual one first.

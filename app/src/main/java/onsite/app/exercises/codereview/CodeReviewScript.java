@@ -16,11 +16,11 @@ final class CodeReviewScript implements InterviewScript {
             "Review three pull requests by a colleague. Comment on their lines, and back up whatever blocks the merge.";
 
     private static final String APPROACH =
-            "They should read the code against its statement, and try edge cases. The decision is theirs: never say whether a program is right.";
+            "They should read the code against its description and the rules, and try edge cases. The decision is theirs: never say whether a pull request is right.";
 
     private static final List<Question> FACTS = List.of(
             new Question(
-                    "Does every program have a bug?",
+                    "Does every pull request have a bug?",
                     "Any of them could be right or wrong, so judge each one on its own.",
                     List.of("How many are wrong?", "Is there always a bug?")),
             new Question(
@@ -39,14 +39,7 @@ final class CodeReviewScript implements InterviewScript {
 
     @Override
     public Optional<Brief> brief(ExerciseId exercise, int stage, LoadedContent content) {
-        return Optional.of(new Brief(
-                STATEMENT,
-                Brief.numbered(FACTS),
-                APPROACH,
-                new TreeMap<>(),
-                0,
-                List.of(),
-                "",
-                AGENDA));
+        return Optional.of(
+                new Brief(STATEMENT, Brief.numbered(FACTS), APPROACH, new TreeMap<>(), 0, List.of(), "", AGENDA));
     }
 }

@@ -8,4 +8,5 @@ import onsite.exercise.Language;
 /// The view model of the start page for code reviews.
 ///
 /// @param languages the installed ones, the candidate's usual one first
-public record CodeReviewStartView(SessionStartView<?> start, List<Language> languages, List<RetiredPages.Link> retired) {}
+public record CodeReviewStartView(
+        SessionStartView<?> start, List<Language> languages, List<RetiredPages.Link> retired) {}

@@ -12,7 +12,6 @@ public final class KataStatement {
     private static final Pattern COMMENT = Pattern.compile("(?m)(?:^ *///.*\\n)+");
     private static final Pattern STORY = Pattern.compile("(?ms)^```story\\n.*?^```\\s*");
 
-
     private KataStatement() {}
 
     /// Everything but the given code, which is in the editor.

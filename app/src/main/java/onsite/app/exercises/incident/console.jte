@@ -5,9 +5,7 @@
 @param PageLayout chrome
 @param ConsoleView view
 !{var shift = view.shift(); String address = view.address(); int step = view.step(); var messages = view.messages();}
-@template.platform.web.layout(chrome = chrome, script = "incident.js", top = @`
-<header class="top" id="drill-head">
-  <h1 class="brand">${Icons.of("circle-check")}<span>${shift.drill().name()}</span></h1>
+@template.platform.session.room(chrome = chrome, script = "incident.js", title = shift.drill().name(), panel = view.round(), hasOwnEnding = true, stages = @`
   <ol class="road" id="road" aria-label="Steps" data-fresh>
     @for(int i = 0; i < ConsoleView.STEPS.size(); i++)
     <li class="${i < step ? "done" : null}" aria-current="${i == step && shift.paged().isPresent() ? "step" : null}">
@@ -15,14 +13,14 @@
     </li>
     @endfor
   </ol>
+`, controlsOutsideRound = @`
   <p class="clock left" id="elapsed" role="timer" data-fresh><strong class="time">${view.elapsed()}</strong> <span class="unit">${shift.paged().isPresent()
       ? "since you were paged"
       : "on call"}</span></p>
   <button type="button" data-opens="ending" aria-label="End the drill"><span>End<span class="wide-only"> the drill</span></span></button>
-</header>
 `, content = @`
 <p class="notice bad" id="offline" role="alert" hidden>Onsite isn't responding. Everything you did is saved, and this page continues when it's back.</p>
-<div class="panes" id="incident" data-address="${address}" data-live="true" data-layout="${shift.isReady() ? "running" : "starting"}">
+<div class="panes" id="incident" data-address="${address}" data-layout="${shift.isReady() ? "running" : "starting"}">
   <section class="watch" aria-label="Signals">
     @if(!shift.isReady())
     <div class="page narrow">@template.platform.web.empty(
@@ -85,7 +83,7 @@
     @endif
   </section>
   <section class="talk" aria-label="Incident">
-    <div class="lines" id="talk-log" role="log" aria-label="What has happened" tabindex="0">
+    <div class="lines" id="shift-log" role="log" aria-label="What has happened" tabindex="0">
       @for(var message : messages)
       <div class="${message.own() ? "me" : message == messages.getLast() && message.who().equals("Pager") ? "latest" : null}">
         <b>${message.who()} @if(!message.time().isEmpty())<time>${message.time()}</time>@endif</b>
@@ -119,6 +117,7 @@
     </div>
     @endif
   </section>
+  @if(view.round().isPresent())${view.round().get().talk()}@endif
 </div>
 <dialog id="telling" aria-labelledby="telling-title">
   <form class="stack" method="post" action="${address}/tell" data-stays>
@@ -149,7 +148,8 @@
 </dialog>
 <dialog id="ending" aria-labelledby="ending-title">
   <h2 id="ending-title">End the drill?</h2>
-  <p>The shop stops right away. If you think you've fixed it, choose “It's over” instead: the shop keeps running for another minute, so you'll see if the fix worked.</p>
+  <p>The shop stops right away${view.round().isPresent() ? ", and the round ends once you've named the cause" : ""}.
+    If you think you've fixed it, choose “It's over” instead: the shop keeps running for another minute, so you'll see if the fix worked.</p>
   <form class="row" method="post" action="${address}/end"><button class="primary">End the drill</button><button type="button" data-closes autofocus>Keep going</button></form>
 </dialog>
 `)

@@ -160,9 +160,8 @@ record DesignSessionType(AppContext app, Function<Slug, DesignInterview> intervi
     }
 
     @Override
-    public Optional<StartPage<DesignSession>> startPage() {
-        return Optional.of(
-                new StartPage<>("exercises/systemdesign/start", DesignSessionType::summary, this::startView));
+    public StartPage<DesignSession> startPage() {
+        return new StartPage<>("exercises/systemdesign/start", DesignSessionType::summary, this::startView);
     }
 
     private DesignStartView startView(UserContext user, SessionStartView<DesignSession> start) {

@@ -111,7 +111,7 @@ public record RoundDebriefs(RoundSubjects subjects, ModelFeedback model) {
         return result.debrief().flatMap(debrief -> debrief.weaknesses().stream().findFirst());
     }
 
-    /// A drill keeps its conversation to itself, and has its result without a reader.
+    /// A round that was judged by running it needs no reader if nothing was said.
     private static boolean needsFeedback(MockUserContext mock, RoundState round, Subject subject) {
         RoundResult result = mock.sessions().result(round);
         return subject.round().hasWork() || !result.judged() || result.debrief().isPresent();

@@ -32,11 +32,14 @@ public record RoundPanels(Function<AppContext, MockContext> mocks, Function<AppC
         Html head = mock.app().templates().part("interview/room/session-head", view);
         Html controls = mock.app().templates().part("interview/room/controls", view);
         Html talk = mock.app().templates().part("interview/room/panel", view);
+        Html ending =
+                mock.app().templates().part("interview/room/" + (view.isOnOwnPage() ? "finishing" : "ending"), view);
         return Optional.of(new RoundPanel(
                 round.id().text(),
                 head,
                 controls,
                 talk,
+                ending,
                 view.talk().filter(TalkView::isLedByModel).isPresent()));
     }
 

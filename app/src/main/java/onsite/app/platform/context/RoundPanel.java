@@ -10,8 +10,9 @@ import onsite.exercise.ExerciseId;
 /// @param head the round's whole header
 /// @param controls the clock and its buttons, for a page with a header of its own
 /// @param talk the conversation
+/// @param ending the dialog that asks before the end
 /// @param isLedByModel false if the candidate moves the round on with the page's buttons
-public record RoundPanel(String round, Html head, Html controls, Html talk, boolean isLedByModel) {
+public record RoundPanel(String round, Html head, Html controls, Html talk, Html ending, boolean isLedByModel) {
     /// Lets exercises show the interviewer without depending on it.
     public interface Source {
         /// Empty unless the round is running, and its interviewer is discussing this exercise.

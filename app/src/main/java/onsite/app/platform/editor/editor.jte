@@ -184,6 +184,6 @@
       </div>
     </section>
   </div>
-  @if(panel.isPresent())${panel.get().talk()}@endif
+  @if(panel.isPresent())${panel.get().talk()}${panel.get().ending()}@endif
 </div>
 `)

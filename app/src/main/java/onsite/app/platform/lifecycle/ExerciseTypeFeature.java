@@ -201,7 +201,10 @@ public final class ExerciseTypeFeature<E> implements Feature {
         return type.code()
                 .map(task -> new EditorRoutes<>(app, names.kind(), task, find).workspace(user, round, item))
                 .or(() -> type.session(app, find)
-                        .flatMap(session -> new SessionRunner<>(app, names.kind(), session).workspace(user, item)));
+                        .flatMap(session -> new SessionRunner<>(app, names.kind(), session).workspace(user, item)))
+                .or(() -> Optional.ofNullable(
+                                loaded.of(app.content()).get(item.exercise().slug()))
+                        .flatMap(exercise -> type.workspace(app, user, exercise, item)));
     }
 
     @Override

@@ -46,8 +46,8 @@ public record RetiredPages(AppContext app) {
     public boolean show(Context request) {
         UserContext user = app.user(request);
         Optional<JournalEntry<RetiredSession>> entry = find(user, request.pathParam("id"));
-        entry.ifPresent(it -> app.show(
-                request, "platform/retired/session", it.body().title(), Section.PRACTICE, view(user, it)));
+        entry.ifPresent(it ->
+                app.show(request, "platform/retired/session", it.body().title(), Section.PRACTICE, view(user, it)));
         return entry.isPresent();
     }
 
@@ -80,7 +80,8 @@ public record RetiredPages(AppContext app) {
     /// The work in the session that a mock round opened; empty unless that is a retired one.
     public static Optional<Workspace> workspace(UserContext user, RoundExerciseState item) {
         return openedBy(user, item)
-                .map(entry -> new Workspace.InSession(List.of(), 1, entry.body().work(), Optional.of(entry.at())));
+                .map(entry ->
+                        new Workspace.InSession(List.of(), 1, entry.body().work(), Optional.of(entry.at()), _ -> {}));
     }
 
     /// Empty unless the session that a mock round opened is a retired one.

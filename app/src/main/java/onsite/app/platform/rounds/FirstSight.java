@@ -73,7 +73,9 @@ public record FirstSight(Journal journal, MockRoundHistory history, RoundResults
         List<RoundExerciseState> retold = retold(round);
         String repeat = retold.isEmpty() ? "" : describeRepeat(retold.getFirst());
         if (outcome.get() == Outcome.UNFINISHED) {
-            return Standing.counted(Outcome.UNFINISHED, "On Progress, it still shows as a round you didn't pass.");
+            return round.interrupted()
+                    ? new Standing(Optional.empty(), "That wasn't your fault, so it doesn't count toward readiness.")
+                    : Standing.counted(Outcome.UNFINISHED, "On Progress, it still shows as a round you didn't pass.");
         }
         if (outcome.get() == Outcome.FAILED) {
             return Standing.counted(Outcome.FAILED, repeat);
@@ -115,7 +117,7 @@ public record FirstSight(Journal journal, MockRoundHistory history, RoundResults
             return Optional.of("You brought this question yourself.");
         }
         if (item.plan().type() == RoundType.CODE_REVIEW && !exercise.is(ExerciseId.QUESTION) && !item.isProblem()) {
-            return Optional.empty(); // each review draws other programs
+            return Optional.empty(); // each review draws other pull requests
         }
         Instant start = round.startedAt();
         String name = round.items().size() == 1 ? "this exercise" : "question " + (item.index() + 1);
@@ -201,6 +203,9 @@ public record FirstSight(Journal journal, MockRoundHistory history, RoundResults
                         main);
         if (recited) {
             return Optional.of("Your answer came so fast that you probably had it ready.");
+        }
+        if (main.stream().noneMatch(item -> item.room().isEmpty())) {
+            return Optional.empty(); // these only pause before they begin, such as in the line for a shop
         }
         Duration paused = Duration.between(round.startedAt(), end).minus(round.used(end));
         return paused.compareTo(PAUSED_MAX) > 0

@@ -31,6 +31,9 @@ public sealed interface MockEvent
         }
     }
 
+    /// Onsite, and not the candidate, kept the round from getting a result.
+    record Interrupted() implements OfRound {}
+
     /// The candidate went on to another exercise of the round.
     record Moved(int item) implements OfRound {}
 

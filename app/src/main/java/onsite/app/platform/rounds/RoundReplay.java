@@ -19,6 +19,7 @@ final class RoundReplay {
     private @Nullable Instant since;
     private @Nullable Instant endedAt;
     private boolean retraceable;
+    private boolean interrupted;
 
     private RoundState.@Nullable Retry retry;
 
@@ -60,6 +61,7 @@ final class RoundReplay {
                 Optional.ofNullable(since),
                 Optional.ofNullable(endedAt),
                 retraceable,
+                interrupted,
                 Optional.ofNullable(retry));
     }
 
@@ -80,6 +82,7 @@ final class RoundReplay {
                     item = next;
                 }
             }
+            case MockEvent.Interrupted _ -> interrupted = true;
             case MockEvent.Retried retried -> goBack(retried, at);
             case MockEvent.Extra(RoundPlan.Item problem) -> addExtra(problem, at);
             case MockEvent.OfItem ofItem -> {

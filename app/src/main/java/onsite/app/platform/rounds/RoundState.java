@@ -17,6 +17,7 @@ import onsite.exercise.interview.Grade;
 /// @param item the index of the current exercise
 /// @param runningSince empty while it's paused, and after its end
 /// @param retraceable see [MockEvent.Ended]
+/// @param interrupted see [MockEvent.Interrupted]
 /// @param retry present if it only tries a moment of another round again
 public record RoundState(
         SessionId id,
@@ -27,6 +28,7 @@ public record RoundState(
         Optional<Instant> runningSince,
         Optional<Instant> endedAt,
         boolean retraceable,
+        boolean interrupted,
         Optional<Retry> retry) {
 
     /// The kind of subject that a round is for a reader.

@@ -39,11 +39,9 @@ public record SessionRunner<V, S extends SessionState>(
 
     @Override
     public void addTo(RoutesConfig routes) {
-        type.startPage().ifPresent(page -> {
-            routes.get(startPath(), request -> showStart(request, page));
-            routes.post(startPath(), RepeatedForms.once(this::begin));
-            routes.get(path(""), this::show);
-        });
+        routes.get(startPath(), request -> showStart(request, type.startPage()));
+        routes.post(startPath(), RepeatedForms.once(this::begin));
+        routes.get(path(""), this::show);
 
         type.addActions(routes, this);
     }
@@ -134,13 +132,13 @@ public record SessionRunner<V, S extends SessionState>(
     }
 
     /// Starts a session. A mock round passes its id in the `round` query parameter.
-    public void begin(Context request) {
+    private void begin(Context request) {
         UserContext user = app.user(request);
         request.redirect(begin(request, user, exercise(request, user)), HttpStatus.SEE_OTHER);
     }
 
     /// Returns the new session's URL.
-    public String begin(Context request, UserContext user, ExerciseInfo exercise) {
+    private String begin(Context request, UserContext user, ExerciseInfo exercise) {
         SessionStore<V, S> sessions = sessions(user, exercise);
         Function<String, List<V>> first = type.begin(request, user, exercise, sessions);
         SubmissionId id = app.newId();

@@ -31,8 +31,7 @@ public interface SessionType<V, S extends SessionState> {
     Function<String, List<V>> begin(
             Context request, UserContext user, ExerciseInfo exercise, SessionStore<V, S> sessions);
 
-    /// Empty if the type shares its URLs with something else, whose routes then call the [SessionRunner].
-    Optional<StartPage<S>> startPage();
+    StartPage<S> startPage();
 
     void showRoom(Context request, UserContext user, Session<V, S> session);
 

@@ -10,6 +10,7 @@
 @param Content stages
 @param Content controlsOutsideRound
 @param Content content
+@param boolean hasOwnEnding = false
 !{Content controls = panel.isPresent() ? @`${panel.get().controls()}` : controlsOutsideRound;}
 @template.platform.web.layout(
     chrome = chrome,
@@ -18,4 +19,5 @@
     content = @`
       @template.platform.answers.bar(chrome = chrome, round = panel.map(RoundPanel::round).orElse(""))
       ${content}
+      @if(panel.isPresent() && !hasOwnEnding)${panel.get().ending()}@endif
     `)

@@ -220,21 +220,23 @@ final class Belongings {
         own("/pasted-designs/{id}", pasted.replace("/design/", "/pasted-designs/"));
         own("/assisted/{slug}/{id}", send("/assisted/payouts", Map.of()));
         SubmissionId retired = nextId();
-        var review = new RetiredSession(
-                ExerciseId.of("reviews:problems"), PRIVATE, "", Instant.now(), List.of(), List.of());
+        var review =
+                new RetiredSession(ExerciseId.of("reviews:problems"), PRIVATE, "", Instant.now(), List.of(), List.of());
         group.store().journal(member.person()).entries(RetiredPages.KIND).put(retired.text(), review, Instant.now());
         own("/reviews/{slug}/{id}", "/reviews/problems/" + retired);
         own("/reviews/changes/{id}", send("/reviews/changes", Map.of("language", "python")));
-        own("/drill/{slug}/{id}", send("/drill/every-other-customer", Map.of("talk", "1")));
+        own("/drill/{slug}/{id}", "/drill/every-other-customer/" + failedShift("drill:every-other-customer"));
+        own("/capacity/{slug}/{id}", "/capacity/third-server/" + failedShift("capacity:third-server"));
+    }
 
+    private SubmissionId failedShift(String exercise) {
         SubmissionId shift = nextId();
-        var begun =
-                new ShiftEvent.Begin(0, "capacity:third-server", Optional.empty(), Optional.empty(), Optional.empty());
+        var begun = new ShiftEvent.Begin(0, exercise, Optional.empty(), Optional.empty());
         var ended = new ShiftEvent.End(0, Optional.of(ShiftEvent.Ending.BROKEN), Optional.of(PRIVATE));
         var shifts = new SessionEventLog<>(group.store().journal(member.person()), ShiftEntries.KIND);
         shifts.append(shift, new TimedEvent<>(begun, Instant.now()));
         shifts.append(shift, new TimedEvent<>(ended, Instant.now()));
-        own("/capacity/{slug}/{id}", "/capacity/third-server/" + shift);
+        return shift;
     }
 
     private void jobSearch() throws Exception {

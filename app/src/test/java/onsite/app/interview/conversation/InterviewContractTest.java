@@ -82,6 +82,8 @@ class InterviewContractTest {
     static Stream<String> otherFormats() {
         return FORMATS.all().stream()
                 .filter(format -> format.script().isPresent())
+                .filter(format ->
+                        !format.exerciseKind().equals(ExerciseRegistry.DRILL)) // DrillRoundTest starts its shop
                 .map(RoundFormat::id)
                 .filter(id -> !id.equals(CHEAP));
     }

@@ -151,6 +151,8 @@ class GuidedRoundTest {
     static Stream<String> formatsWithAScript() {
         return FORMATS.all().stream()
                 .filter(format -> format.script().isPresent())
+                .filter(format ->
+                        !format.exerciseKind().equals(ExerciseRegistry.DRILL)) // DrillRoundTest starts its shop
                 .map(RoundFormat::id);
     }
 

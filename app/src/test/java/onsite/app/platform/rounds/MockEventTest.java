@@ -67,6 +67,7 @@ class MockEventTest {
             new MockEvent.Ended(OptionalInt.empty(), false),
             new MockEvent.Moved(1),
             new MockEvent.Extra(PROBLEM),
+            new MockEvent.Interrupted(),
             new MockEvent.Retried(ID, 1_795_521_600_000L),
             new MockEvent.Stage(0, 2),
             new MockEvent.Asked(0, "hm", OptionalInt.of(1), Optional.of(List.of()), Optional.empty(), Optional.empty()),

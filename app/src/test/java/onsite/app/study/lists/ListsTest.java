@@ -77,8 +77,7 @@ class ListsTest {
 
     @Test
     void reviewsAndAssistedRoundsShareAList() throws Exception {
-        assertThat(api.get("/practice/reviews").body())
-                .contains("/reviews/changes", "/assisted/payouts");
+        assertThat(api.get("/practice/reviews").body()).contains("/reviews/changes", "/assisted/payouts");
     }
 
     @Test

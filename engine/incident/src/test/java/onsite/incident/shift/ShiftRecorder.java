@@ -28,8 +28,7 @@ final class ShiftRecorder {
     ShiftRecorder(Drill drill, int seed, LiveShop shop) {
         this.drill = drill;
         this.shop = shop;
-        events.add(new ShiftEvent.Begin(
-                0, "drill:" + drill.slug().text(), Optional.empty(), Optional.empty(), Optional.of(seed)));
+        events.add(new ShiftEvent.Begin(0, "drill:" + drill.slug().text(), Optional.empty(), Optional.of(seed)));
         add(second -> new ShiftEvent.Ready(second, OptionalInt.of(shop.clock(0).toSecondOfDay())));
     }
 

@@ -1,17 +1,31 @@
-package onsite.incident.shift;
+package onsite.migrations.drills;
 
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import onsite.coach.memory.Rating;
 import onsite.coach.session.Points;
 import onsite.coach.session.ScoreRow;
+import onsite.coach.session.SessionScore;
 import onsite.exercise.interview.Grade;
 import onsite.incident.drill.OperatorAction;
+import onsite.incident.shift.DebriefPhrases;
+import onsite.incident.shift.DrillRating;
+import onsite.incident.shift.GradedDiagnosis;
 
-/// Scores a drill conversation out of 20.
-public record DrillConversationScore(DrillConversation conversation) {
+/// Scores a conversation out of 20. Formats from 227 on stored the score themselves.
+record DrillConversationScore(DrillConversation conversation) {
 
-    public List<ScoreRow> rows() {
+    SessionScore score() {
+        Optional<SessionScore.Moment> missed = conversation.decisive(false).stream()
+                .findFirst()
+                .filter(_ -> conversation.rating().level() != Rating.EASY)
+                .map(signal -> new SessionScore.Moment("", "", "Ask: “" + signal.asks() + "” " + signal.says()));
+        return new SessionScore(
+                points(), vote(), List.of(headline()), missed, Points.words(points(), vote()), withheld(), rows());
+    }
+
+    private List<ScoreRow> rows() {
         DrillRating rating = conversation.rating();
         return List.of(evidenceRow(), repairRow(rating), careRow(rating), causeRow());
     }
@@ -69,7 +83,7 @@ public record DrillConversationScore(DrillConversation conversation) {
         return new ScoreRow("Cause", where + what + since, 5, note);
     }
 
-    public int points() {
+    private int points() {
         return rows().stream().mapToInt(ScoreRow::points).sum();
     }
 
@@ -85,7 +99,7 @@ public record DrillConversationScore(DrillConversation conversation) {
         return rating.isGuessing() || rating.harmful() > 1 ? "less trial and error" : "";
     }
 
-    public Optional<Grade> vote() {
+    private Optional<Grade> vote() {
         if (!conversation.counts()) {
             return Optional.empty();
         }
@@ -97,12 +111,12 @@ public record DrillConversationScore(DrillConversation conversation) {
         return !lack().isEmpty() && Points.vote(points(), false) == Grade.YES;
     }
 
-    public String headline() {
+    private String headline() {
         return conversation.counts() ? conversation.rating().reason() : "You ended it before you found anything out.";
     }
 
     /// Why the vote is lower than the points suggest; may be empty.
-    public String withheld() {
+    private String withheld() {
         return isWithheld() ? "A yes also takes " + lack() + "." : Points.withheld(points(), conversation.lacks());
     }
 }

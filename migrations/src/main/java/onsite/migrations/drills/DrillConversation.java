@@ -1,16 +1,13 @@
-package onsite.incident.shift;
+package onsite.migrations.drills;
 
-import java.time.Instant;
+import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import onsite.coach.memory.Rating;
-import onsite.coach.session.SessionResult;
-import onsite.coach.session.SessionState;
-import onsite.coach.session.TimedEvent;
-import onsite.exercise.interview.Grade;
+import onsite.coach.session.RetiredSession.Message;
 import onsite.incident.drill.ActionEffect;
 import onsite.incident.drill.ActionType;
 import onsite.incident.drill.AuthoredActionOutcome;
@@ -18,29 +15,18 @@ import onsite.incident.drill.Drill;
 import onsite.incident.drill.IncidentSignal;
 import onsite.incident.drill.OperatorAction;
 import onsite.incident.drill.UserJourney;
+import onsite.incident.shift.DrillRating;
+import onsite.incident.shift.EvaluatedAction;
 import onsite.incident.shift.EvaluatedAction.Outcome;
+import onsite.incident.shift.GradedDiagnosis;
+import onsite.incident.shift.ShiftEvent;
 
-/// A drill as an interview, without a running shop: the candidate asks and acts, and a scripted interviewer answers
-/// from the drill's file. The interviewer's lines are derived from the stored events.
-public final class DrillConversation implements SessionState {
-
+/// Replays a conversation: the interviewer's replies, and what the candidate found out and fixed.
+final class DrillConversation {
     private static final int FOLLOW_UPS = 2;
 
-    /// @param choices suggested questions that the candidate can send, if theirs was ambiguous
-    public record Line(boolean candidate, String text, List<String> choices) {
-
-        public Line {
-            choices = List.copyOf(choices);
-        }
-    }
-
-    /// @param yours the candidate's answer; empty if there was none
-    public record Answer(Drill.FollowUp question, String yours) {}
-
     private final Drill drill;
-    private final List<ShiftEvent> events;
-    private final Instant latest;
-    private final List<Line> lines = new ArrayList<>();
+    private final List<Message> lines = new ArrayList<>();
     private final List<IncidentSignal> heard = new ArrayList<>();
     private final List<OperatorAction> actions = new ArrayList<>();
     private final List<Outcome> outcomes = new ArrayList<>();
@@ -48,56 +34,70 @@ public final class DrillConversation implements SessionState {
     private Optional<ShiftEvent.Cause> cause = Optional.empty();
     private boolean askedBeforeFix;
 
-    public DrillConversation(Drill drill, List<TimedEvent<ShiftEvent>> timed) {
+    DrillConversation(Drill drill, List<JsonNode> events) {
         this.drill = drill;
-        events = timed.stream().map(TimedEvent::event).toList();
-        latest = timed.getLast().at();
-        reply(
-                "You're on call for an online tea shop. It has a catalog service, orders, payments, a mailer and one database. A colleague left you this note: “"
-                        + drill.handover().strip().replace('\n', ' ')
-                        + "”");
+        reply("You're on call for an online tea shop. It has a catalog service, orders, payments, a mailer and one"
+                + " database. A colleague left you this note: “"
+                + drill.handover().strip().replace('\n', ' ') + "”");
         reply(drill.question());
-        for (ShiftEvent event : events) {
-            switch (event) {
-                case ShiftEvent.Say say -> said(say);
-                case ShiftEvent.Action action ->
-                    OperatorAction.tryParse(action.command()).ifPresent(this::acted);
-                case ShiftEvent.Cause named -> named(named);
+        for (JsonNode event : events) {
+            switch (event.path("type").asText()) {
+                case "Say" -> said(event);
+                case "Action" ->
+                    OperatorAction.tryParse(event.path("text").asText("")).ifPresent(this::acted);
+                case "Cause" ->
+                    named(new ShiftEvent.Cause(
+                            0,
+                            event.path("where").asText(),
+                            event.path("what").asText(),
+                            event.path("since").asText()));
                 default -> {}
             }
         }
     }
 
-    private void reply(String text) {
-        lines.add(new Line(false, text, List.of()));
+    private void hear(String text) {
+        lines.add(new Message("You", text));
     }
 
-    private void said(ShiftEvent.Say event) {
-        lines.add(new Line(true, event.text(), List.of()));
+    private void reply(String text) {
+        lines.add(new Message("Interviewer", text));
+    }
+
+    private void said(JsonNode event) {
+        hear(event.path("text").asText());
         if (cause.isPresent()) {
-            answers.add(event.text());
+            answers.add(event.path("text").asText());
             reply(nextQuestion());
             return;
         }
         Optional<IncidentSignal> signal = drill.signals().stream()
-                .filter(each -> each.id().equals(event.signal().orElse("")))
+                .filter(each -> each.id().equals(event.path("signal").asText("")))
                 .findFirst();
-        List<String> maybe = event.maybe().orElse("").lines().toList();
+        long offered = event.path("maybe").asText("").lines().count();
         if (signal.isPresent()) {
             heard.add(signal.get());
             askedBeforeFix |= signal.get().decides() && !outcomes.contains(Outcome.FIXED);
-            reply((drill.isFixedOnPaper(actions) ? "This is how it looked before your fix. " : "")
+            reply((isFixed() ? "This is how it looked before your fix. " : "")
                     + signal.get().says());
-        } else if (!maybe.isEmpty()) {
-            lines.add(new Line(false, maybe.size() == 1 ? "Do you mean this?" : "Do you mean one of these?", maybe));
+        } else if (offered > 0) {
+            reply(offered == 1 ? "Do you mean this?" : "Do you mean one of these?");
         } else {
             reply("I don't have anything on that. Ask about something you could look at, or choose an action below.");
         }
     }
 
+    /// No customers could be watched, so a rollback that the file says `hurts` was no fix.
+    private boolean isFixed() {
+        List<OperatorAction> harmless = actions.stream()
+                .filter(action -> action.verb() != ActionType.ROLL_BACK || !drill.has(action, ActionEffect.HURTS))
+                .toList();
+        return drill.isFixedBy(actions) && drill.isFixedBy(harmless);
+    }
+
     private void acted(OperatorAction action) {
-        lines.add(new Line(true, "I'd " + action.words() + ".", List.of()));
-        boolean gone = drill.isFixedOnPaper(actions);
+        hear("I'd " + action.words() + ".");
+        boolean gone = isFixed();
         boolean undoes = EvaluatedAction.undoes(action, actions);
         boolean again = actions.contains(action);
         actions.add(action);
@@ -114,13 +114,13 @@ public final class DrillConversation implements SessionState {
         } else if (damage.isPresent()) {
             Optional<String> authorsNote = gone ? Optional.empty() : remedy.map(AuthoredActionOutcome::says);
             outcome(Outcome.HARMED, authorsNote.orElse(damage.get()));
-        } else if (!gone && drill.isFixedOnPaper(actions)) {
+        } else if (!gone && isFixed()) {
             outcome(
                     Outcome.FIXED,
                     remedy.filter(it -> it.effect() == ActionEffect.FIXES)
                             .map(AuthoredActionOutcome::says)
                             .orElse("That works."));
-        } else if (gone && !drill.isFixedOnPaper(actions)) {
+        } else if (gone && !isFixed()) {
             outcome(Outcome.HARMED, "Now the problem is back.");
         } else if (gone) {
             boolean sound = undoes
@@ -155,10 +155,7 @@ public final class DrillConversation implements SessionState {
                 .map(GradedDiagnosis.Part::chosen)
                 .filter(label -> !label.isEmpty())
                 .toList();
-        lines.add(new Line(
-                true,
-                chosen.isEmpty() ? "I don't know the cause." : "My diagnosis: " + String.join("; ", chosen) + ".",
-                List.of()));
+        hear(chosen.isEmpty() ? "I don't know the cause." : "My diagnosis: " + String.join("; ", chosen) + ".");
         reply("Here's what happened. " + drill.cause().says());
         reply(nextQuestion());
     }
@@ -171,85 +168,45 @@ public final class DrillConversation implements SessionState {
         return hasQuestionsLeft() ? followUps().get(answers.size()).asks() : "Thanks, that's all I have.";
     }
 
-    public boolean hasQuestionsLeft() {
+    private boolean hasQuestionsLeft() {
         return answers.size() < followUps().size();
     }
 
-    public Drill drill() {
-        return drill;
-    }
-
-    public List<Line> lines() {
+    List<Message> lines() {
         return List.copyOf(lines);
     }
 
-    public boolean hasNamedCause() {
-        return cause.isPresent();
-    }
-
-    @Override
-    public String mockRound() {
-        return events.getFirst() instanceof ShiftEvent.Begin begin
-                ? begin.round().orElse("")
-                : "";
-    }
-
-    @Override
-    public Optional<Grade> guess() {
-        return ShiftEvent.last(events, ShiftEvent.Guess.class).flatMap(event -> Grade.of(event.guess()));
-    }
-
-    @Override
-    public SessionResult result() {
-        var score = new DrillConversationScore(this);
-        int seconds = Math.min(events.getLast().second(), 120 * drill.minutes());
-        return new SessionResult(
-                score.points(),
-                score.vote(),
-                List.of(score.headline()),
-                rating().level(),
-                rating().reason(),
-                DrillRating.practiceTime(seconds),
-                latest);
-    }
-
-    @Override
-    public boolean isOver() {
-        return ShiftEvent.last(events, ShiftEvent.End.class).isPresent();
-    }
-
     /// Whether the candidate did enough to be graded.
-    public boolean counts() {
+    boolean counts() {
         return !heard.isEmpty() || !actions.isEmpty() || cause.isPresent();
     }
 
-    public GradedDiagnosis diagnosis() {
+    GradedDiagnosis diagnosis() {
         return GradedDiagnosis.of(drill, cause);
     }
 
     /// Returns the signals that point to the root cause: those that the candidate asked for, or the rest.
-    public List<IncidentSignal> decisive(boolean asked) {
+    List<IncidentSignal> decisive(boolean asked) {
         return drill.signals().stream()
                 .filter(signal -> signal.decides() && heard.contains(signal) == asked)
                 .toList();
     }
 
     /// The actions that did no lasting good.
-    public List<OperatorAction> wasted() {
+    List<OperatorAction> wasted() {
         return IntStream.range(0, actions.size())
                 .filter(at -> outcomes.get(at).isWasted())
                 .mapToObj(actions::get)
                 .toList();
     }
 
-    public List<Answer> answers() {
-        return IntStream.range(0, drill.followUps().size())
-                .mapToObj(at -> new Answer(drill.followUps().get(at), at < answers.size() ? answers.get(at) : ""))
-                .toList();
+    /// To the follow-up questions, in order.
+    List<String> answers() {
+        return List.copyOf(answers);
     }
 
-    public DrillRating rating() {
-        boolean fixed = drill.isFixedOnPaper(actions);
+    DrillRating rating() {
+        boolean fixed = isFixed();
         boolean helped = IntStream.range(0, actions.size())
                 .anyMatch(at -> outcomes.get(at) == Outcome.HELPED
                         && actions.subList(at + 1, actions.size()).stream()
@@ -267,7 +224,7 @@ public final class DrillConversation implements SessionState {
     }
 
     /// Returns the unmet conditions for a strong yes, other than points.
-    public List<String> lacks() {
+    List<String> lacks() {
         List<String> lacks = new ArrayList<>();
         if (rating().level() != Rating.EASY) {
             lacks.add("a complete diagnosis");
