@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import onsite.app.platform.command.CommandContext;
 import onsite.app.platform.store.database.SqliteNativeLibrary;
-import onsite.app.platform.terminal.Terminal;
+import onsite.app.platform.text.Terminal;
 import onsite.runner.sandbox.HostProgram;
 
 /// The training run for the JVM's ahead-of-time (AOT) cache: loads the classes that startup needs.

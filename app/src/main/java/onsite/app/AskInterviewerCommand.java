@@ -9,10 +9,10 @@ import java.util.Map;
 import java.util.Optional;
 import onsite.app.platform.command.CommandContext;
 import onsite.app.platform.context.Feature;
-import onsite.app.platform.roundformats.ClarifyingQuestions;
-import onsite.app.platform.roundformats.InterviewScript;
-import onsite.app.platform.roundformats.RoundFormat;
-import onsite.app.platform.terminal.BadInputException;
+import onsite.app.platform.roundkinds.ClarifyingQuestions;
+import onsite.app.platform.roundkinds.InterviewScript;
+import onsite.app.platform.roundkinds.RoundKind;
+import onsite.app.platform.text.BadInputException;
 import onsite.catalog.snapshot.LoadedContent;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.InterviewerNotes.Question;
@@ -44,9 +44,9 @@ final class AskInterviewerCommand implements Runnable {
         List<String> lines = read();
         LoadedContent content = context.loadContent();
         DesignInterviewCatalog designs = DesignInterviewCatalog.read(content.root());
-        InterviewScript script = Feature.formats(context.features())
+        InterviewScript script = Feature.roundKinds(context.features())
                 .named("coding")
-                .flatMap(RoundFormat::script)
+                .flatMap(RoundKind::script)
                 .orElseThrow();
         var questionMatcher = new QuestionMatcher(context.models());
         List<String> printed = new ArrayList<>();

@@ -8,8 +8,8 @@ import java.util.regex.Pattern;
 import onsite.app.exercises.coding.JudgeCommand;
 import onsite.app.platform.command.CommandContext;
 import onsite.app.platform.command.CommandErrorHandler;
-import onsite.app.platform.outbound.EnvironmentProxySelector;
-import onsite.app.platform.terminal.Terminal;
+import onsite.app.platform.text.Terminal;
+import onsite.app.platform.web.EnvironmentProxySelector;
 
 /// The fast path for plain `serve` and `judge` commands. Bypasses picocli, because loading it would delay the first
 /// page or the verdict.

@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import onsite.app.platform.store.DataFolder;
-import onsite.app.platform.terminal.AtomicFile;
+import onsite.app.platform.text.AtomicFile;
 
 /// The address of the group's server that last started with a data folder. `invite` puts it in its links.
 record GroupAddressFile(DataFolder home) {

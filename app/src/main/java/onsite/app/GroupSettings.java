@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import onsite.app.group.people.OidcProvider;
-import onsite.app.platform.terminal.BadInputException;
+import onsite.app.platform.text.BadInputException;
 import onsite.app.platform.web.GroupInfo;
 
 /// The configuration of a group's server. Each setting is an environment variable, and most are also options of

@@ -6,7 +6,7 @@ import java.util.Optional;
 import onsite.app.group.people.InvitationService;
 import onsite.app.platform.command.CommandContext;
 import onsite.app.platform.store.Store;
-import onsite.app.platform.terminal.BadInputException;
+import onsite.app.platform.text.BadInputException;
 import onsite.app.platform.web.Role;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;

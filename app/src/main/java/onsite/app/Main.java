@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 import onsite.app.platform.command.CommandContext;
 import onsite.app.platform.command.RemoteCommandSender;
-import onsite.app.platform.terminal.ExitCode;
-import onsite.app.platform.terminal.Terminal;
+import onsite.app.platform.text.ExitCode;
+import onsite.app.platform.text.Terminal;
 
 /// The entry point. Delegates `onsite judge` and `onsite submit` to the running server if it can, and otherwise runs
 /// the command itself.

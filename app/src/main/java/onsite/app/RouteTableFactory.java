@@ -9,6 +9,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import onsite.app.admin.monitoring.MonitoringRoutes;
+import onsite.app.admin.setup.BackupPages;
+import onsite.app.admin.setup.ExportPages;
+import onsite.app.admin.setup.SandboxPages;
+import onsite.app.admin.setup.SetupPages;
 import onsite.app.career.applications.ApplicationPages;
 import onsite.app.career.applications.EmailPages;
 import onsite.app.career.applications.InterviewDayPages;
@@ -24,6 +29,7 @@ import onsite.app.exercises.coding.DraftRoutes;
 import onsite.app.exercises.coding.RemoteCommandRoutes;
 import onsite.app.exercises.coding.SubmissionHistoryPages;
 import onsite.app.exercises.coding.SubmissionRoutes;
+import onsite.app.exercises.coding.completion.LibraryRoutes;
 import onsite.app.exercises.coding.pasting.PastedProblemPages;
 import onsite.app.exercises.incident.CapacityPages;
 import onsite.app.exercises.incident.DrillPages;
@@ -58,27 +64,22 @@ import onsite.app.interview.speech.RoundSpeech;
 import onsite.app.interview.speech.SpeakingPages;
 import onsite.app.interview.tutor.TutorJudge;
 import onsite.app.interview.tutor.TutorRoutes;
-import onsite.app.platform.answers.SubjectSource;
 import onsite.app.platform.command.CommandContext;
-import onsite.app.platform.completion.LibraryRoutes;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.Feature;
 import onsite.app.platform.context.PerPersonCache;
+import onsite.app.platform.context.SubjectSource;
 import onsite.app.platform.editor.DraftCheckRoutes;
 import onsite.app.platform.editor.FormDraftRoutes;
+import onsite.app.platform.html.Html;
 import onsite.app.platform.modelclient.BackgroundRequests;
 import onsite.app.platform.modelclient.LanguageModels;
 import onsite.app.platform.modelclient.ModelOfferRoutes;
-import onsite.app.platform.monitoring.MonitoringRoutes;
 import onsite.app.platform.practice.PracticeHistory;
-import onsite.app.platform.roundformats.RoundFormats;
+import onsite.app.platform.problemlists.ExerciseSearch;
+import onsite.app.platform.roundkinds.RoundKinds;
 import onsite.app.platform.rounds.FirstSight;
 import onsite.app.platform.schedule.StoredInterviewTarget;
-import onsite.app.platform.search.ExerciseSearch;
-import onsite.app.platform.setup.BackupPages;
-import onsite.app.platform.setup.ExportPages;
-import onsite.app.platform.setup.SandboxPages;
-import onsite.app.platform.setup.SetupPages;
 import onsite.app.platform.store.DataFolder;
 import onsite.app.platform.store.PersonId;
 import onsite.app.platform.store.SingleEntryCache;
@@ -88,7 +89,6 @@ import onsite.app.platform.submissions.SharedProgramRunner;
 import onsite.app.platform.submissions.SideTaskQueue;
 import onsite.app.platform.submissions.SubmissionService;
 import onsite.app.platform.web.AssetPages;
-import onsite.app.platform.web.Html;
 import onsite.app.platform.web.JournalFilter;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.app.platform.web.RepeatedForms;
@@ -155,7 +155,7 @@ record RouteTableFactory(
                 person -> new TodaysList(store.journal(person), content, practice.of(person), plans.of(person)));
         var next = new PerPersonCache<>(
                 person -> new NextStepRecommender(lists.of(person), practice.of(person), plans.of(person)));
-        RoundFormats formats = Feature.formats(context.features());
+        RoundKinds roundKinds = Feature.roundKinds(context.features());
         var readiness = new PerPersonCache<>(person -> new InterviewLoopReadiness(
                 store.journal(person).entries(StoredInterviewTarget.KIND),
                 practice.of(person),
@@ -166,7 +166,7 @@ record RouteTableFactory(
                 store.journal(person), firstSight.of(person), clock, random, readiness.of(person)::foreseen));
         var drafts = new DraftJudge(submissions);
         Function<AppContext, MockContext> mocksOf =
-                app -> new MockContext(app, context.features(), formats, sessions, drafts, shared::canRun);
+                app -> new MockContext(app, context.features(), roundKinds, sessions, drafts, shared::canRun);
         var jobs = new BackgroundRequests();
         var debriefs = new SingleEntryCache<RoundDebriefs>();
         Function<AppContext, RoundDebriefs> debriefsOf =

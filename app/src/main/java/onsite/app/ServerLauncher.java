@@ -4,10 +4,10 @@ import ch.qos.logback.classic.Level;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import onsite.app.admin.jvm.IdleGarbageCollector;
+import onsite.app.admin.monitoring.Logging;
 import onsite.app.platform.command.CommandContext;
-import onsite.app.platform.jvm.IdleGarbageCollector;
-import onsite.app.platform.monitoring.Logging;
-import onsite.app.platform.terminal.BadInputException;
+import onsite.app.platform.text.BadInputException;
 import org.slf4j.LoggerFactory;
 
 /// Starts a server, and blocks until the JVM shuts down.

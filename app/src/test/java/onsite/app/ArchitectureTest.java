@@ -62,10 +62,9 @@ class ArchitectureTest {
             .toArray(String[]::new);
 
     private static final Set<String> EXCEPTIONS = Set.of(
-            // An assistant works the design interview's own forms.
-            "interview.mcp uses exercises.systemdesign",
+
             // `content check` also runs the claims of lessons, which aren't exercises.
-            "platform.authoring uses study.lessons",
+            "admin.authoring uses study.lessons",
             // The one Import page takes job trackers, too.
             "study.imports uses career.applications");
 
@@ -89,9 +88,9 @@ class ArchitectureTest {
     }
 
     @Test
-    void theAppHasSixGroups() {
+    void theAppHasSevenGroups() {
         assertThat(folders(APP).map(folder -> folder.getFileName().toString()))
-                .containsExactlyInAnyOrder("platform", "exercises", "interview", "study", "career", "group");
+                .containsExactlyInAnyOrder("platform", "exercises", "interview", "study", "career", "group", "admin");
     }
 
     @Test
@@ -424,7 +423,7 @@ class ArchitectureTest {
         noClasses()
                 .that()
                 .resideOutsideOfPackages(
-                        "onsite.kattis..", "onsite.app.exercises.coding..", "onsite.app.platform.authoring..")
+                        "onsite.kattis..", "onsite.app.exercises.coding..", "onsite.app.admin.authoring..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("onsite.kattis..")

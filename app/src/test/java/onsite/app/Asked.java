@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import onsite.app.platform.roundformats.ClarifyingQuestions;
+import onsite.app.platform.roundkinds.ClarifyingQuestions;
 import onsite.catalog.ProblemCatalog;
 import onsite.catalog.snapshot.LoadedContent;
 import onsite.exercise.InterviewerNotes.Question;

@@ -18,7 +18,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import onsite.app.platform.command.CommandContext;
 import onsite.app.platform.submissions.SharedProgramRunner;
-import onsite.app.platform.terminal.Terminal;
+import onsite.app.platform.text.Terminal;
 import onsite.codebase.assisted.AssistedCatalog;
 import onsite.codebase.assisted.AssistedExercise;
 import onsite.codebase.squash.BugSquash;

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntFunction;
 import onsite.app.platform.command.CommandContext;
-import onsite.app.platform.terminal.Terminal;
+import onsite.app.platform.text.Terminal;
 
 /// What one command line came to, its streams captured.
 public record Ran(int exit, String out, String err) {

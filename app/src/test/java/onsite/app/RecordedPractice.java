@@ -33,7 +33,7 @@ import java.util.zip.GZIPOutputStream;
 import onsite.app.platform.command.CommandContext;
 import onsite.app.platform.schedule.StoredInterviewTarget;
 import onsite.app.platform.store.Store;
-import onsite.app.platform.terminal.Terminal;
+import onsite.app.platform.text.Terminal;
 import onsite.coach.memory.ReviewState;
 
 /// What a candidate did in nine days, as the version with schema 80 stored it, and what that

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import onsite.app.platform.command.CommandContext;
-import onsite.app.platform.terminal.Terminal;
+import onsite.app.platform.text.Terminal;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -390,7 +390,7 @@ class RootCommandTest {
 
     private Thread watch(Lines lines, String... words) {
         var context = new CommandContext(
-                new Terminal(lines, lines, onsite.app.platform.terminal.TerminalColors.NONE, false),
+                new Terminal(lines, lines, onsite.app.platform.text.TerminalColors.NONE, false),
                 Map.of("ONSITE_HOME", home.toString()),
                 home,
                 CONTENT,

@@ -6,7 +6,7 @@ import java.time.Clock;
 import java.util.Map;
 import java.util.Optional;
 import onsite.app.platform.command.CommandContext;
-import onsite.app.platform.terminal.Terminal;
+import onsite.app.platform.text.Terminal;
 
 /// The context of a server or a command under test: a data folder of its own, and usually [TestContent#FEW].
 public final class TestContext {

@@ -12,7 +12,7 @@ import onsite.app.Server;
 import onsite.app.TestContext;
 import onsite.app.platform.context.Feature;
 import onsite.app.platform.registry.ExerciseStage;
-import onsite.app.platform.roundformats.RoundFormat;
+import onsite.app.platform.roundkinds.RoundKind;
 import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.RoundPlan;
 import onsite.app.platform.store.SessionId;
@@ -59,7 +59,7 @@ class CandidateLanguageTest {
     void theInterviewersHintsFollowTheLanguageOfTheDraft() throws Exception {
         SessionId id = SessionId.next(new SecureRandom());
         ExerciseId design = ExerciseId.of("object:parking-lot");
-        RoundFormat format = Feature.formats(FeatureRegistry.ALL).all().stream()
+        RoundKind format = Feature.roundKinds(FeatureRegistry.ALL).all().stream()
                 .filter(each -> design.is(each.exerciseKind()))
                 .findFirst()
                 .orElseThrow();

@@ -5,13 +5,13 @@ import java.util.Optional;
 import onsite.app.platform.editor.EditorAdapter;
 import onsite.app.platform.editor.EditorRequest;
 import onsite.app.platform.editor.StageHints;
+import onsite.app.platform.html.Html;
+import onsite.app.platform.html.Markdown;
 import onsite.app.platform.report.GradedSubmission;
 import onsite.app.platform.report.Report;
 import onsite.app.platform.report.ReportBlock;
-import onsite.app.platform.submissions.VerdictBadge;
-import onsite.app.platform.submissions.VerdictSummary;
-import onsite.app.platform.web.Html;
-import onsite.app.platform.web.Markdown;
+import onsite.app.platform.report.VerdictBadge;
+import onsite.app.platform.report.VerdictSummary;
 import onsite.exercise.Judgement;
 import onsite.exercise.Language;
 

@@ -17,9 +17,9 @@ import onsite.app.platform.editor.EditorAdapter;
 import onsite.app.platform.lifecycle.ExerciseType;
 import onsite.app.platform.registry.ContentCheckTask.Found;
 import onsite.app.platform.registry.PracticeMenuPlacement;
-import onsite.app.platform.roundformats.RoundFormat;
-import onsite.app.platform.roundformats.RoundLength;
-import onsite.app.platform.rounds.RoundRule;
+import onsite.app.platform.roundkinds.RoundKind;
+import onsite.app.platform.roundkinds.RoundLength;
+import onsite.app.platform.rounds.StandardMeasure;
 import onsite.app.platform.submissions.SharedProgramRunner;
 import onsite.catalog.snapshot.LoadedContent;
 import onsite.catalog.yaml.YamlBinder;
@@ -111,7 +111,7 @@ public final class ToyType implements ExerciseType<Toy> {
     }
 
     @Override
-    public List<RoundFormat> formats() {
+    public List<RoundKind> roundKinds() {
         var facts = new TreeMap<>(
                 Map.of(0, new InterviewerNotes.Question("Which language do you speak?", "English.", List.of())));
         var brief = new Brief(
@@ -123,10 +123,10 @@ public final class ToyType implements ExerciseType<Toy> {
                 List.of(),
                 "",
                 Agenda.CODING);
-        return List.of(RoundFormat.builder("manners", names().kind(), RoundType.CODING, RoundLength.fixed(7))
+        return List.of(RoundKind.builder("manners", names().kind(), RoundType.CODING, RoundLength.fixed(7))
                 .menu(15, "Manners")
                 .script((_, _, _) -> Optional.of(brief))
-                .rule(RoundRule.VERDICTS_WITH_REVEALING_HINTS)
+                .measure(StandardMeasure.VERDICTS_WITH_REVEALING_HINTS)
                 .overMcp()
                 .build());
     }

@@ -27,12 +27,12 @@ import onsite.app.TestContent;
 import onsite.app.exercises.coding.Judgements;
 import onsite.app.platform.command.CommandContext;
 import onsite.app.platform.context.Feature;
-import onsite.app.platform.roundformats.RoundFormat;
+import onsite.app.platform.roundkinds.RoundKind;
 import onsite.app.platform.rounds.MockEvent;
 import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.RoundPlan;
-import onsite.app.platform.rounds.RoundRule;
 import onsite.app.platform.rounds.RoundState;
+import onsite.app.platform.rounds.StandardMeasure;
 import onsite.app.platform.store.PersonId;
 import onsite.app.platform.store.SessionId;
 import onsite.app.platform.store.SubmissionId;
@@ -76,7 +76,7 @@ class KeptResultsTest {
         Map<String, String> before;
         try (Server server = start(home, content)) {
             var candidate = new Candidate(server, clock);
-            for (RoundFormat format : Feature.formats(FeatureRegistry.ALL).all()) {
+            for (RoundKind format : Feature.roundKinds(FeatureRegistry.ALL).all()) {
                 if (!format.id().equals("incident")) { // it needs a running shop
                     addresses.put(format.id(), finish(candidate, format));
                 }
@@ -133,7 +133,7 @@ class KeptResultsTest {
     }
 
     /// Returns the URL of the debrief.
-    private String finish(Candidate candidate, RoundFormat format) throws Exception {
+    private String finish(Candidate candidate, RoundKind format) throws Exception {
         var started = candidate.api().form("/mocks/single", Map.of("type", format.id()));
         String address = started.headers().firstValue("Location").orElseThrow(() -> new AssertionError(format.id()));
         return address.startsWith("/interview/")
@@ -154,14 +154,14 @@ class KeptResultsTest {
         return room;
     }
 
-    private String finishRound(Candidate candidate, RoundFormat format, String address) throws Exception {
+    private String finishRound(Candidate candidate, RoundKind format, String address) throws Exception {
         SessionId id =
                 SessionId.of(address.substring(address.lastIndexOf('/') + 1)).orElseThrow();
         RoundPlan plan = RoundState.of(new MockEventLog(candidate.journal()).of(id))
                 .orElseThrow()
                 .plan();
         Consumer<MockEvent> add = event -> new MockEventLog(candidate.journal()).append(id, event, clock.instant());
-        if (format.rule() == RoundRule.CODING) {
+        if (format.measure() == StandardMeasure.CODING) {
             add.accept(new MockEvent.Asked(
                     0, "", OptionalInt.of(0), Optional.empty(), Optional.empty(), Optional.empty()));
             add.accept(MockEvent.Asked.typed(0, "One pass with a hash map.", Intent.REMARK, Optional.empty()));

@@ -81,14 +81,4 @@ public record Timeline(List<Entry> entries) {
                 .filter(entry -> entry.kind() == Kind.CANDIDATE || entry.kind() == Kind.INTERVIEWER)
                 .toList();
     }
-
-    /// The candidate's message right after a line, unless the interviewer spoke first.
-    public Optional<Entry> replyTo(Entry line) {
-        return entries.stream()
-                .dropWhile(entry -> !entry.equals(line))
-                .skip(1)
-                .filter(entry -> entry.kind() != Kind.WORK)
-                .findFirst()
-                .filter(entry -> entry.kind() == Kind.CANDIDATE);
-    }
 }

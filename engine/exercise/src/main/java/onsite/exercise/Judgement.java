@@ -330,10 +330,6 @@ public record Judgement(
                     Optional.empty());
         }
 
-        public Failure withInput(Optional<String> other) {
-            return new Failure(test, other, expected, actual, smallest, message, line);
-        }
-
         public Failure withSmallest(Counterexample found) {
             return new Failure(test, input, expected, actual, Optional.of(found), message, line);
         }

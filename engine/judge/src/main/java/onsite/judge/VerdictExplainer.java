@@ -63,9 +63,6 @@ record VerdictExplainer(
             RunLog log,
             VerdictBuilder conclusion,
             FlakinessCheck repetition) {
-        JudgedRun with(Program other) {
-            return new JudgedRun(problem, submission, other, cases, log, conclusion, repetition);
-        }
 
         /// Merges two accepted runs.
         JudgedRun followedBy(JudgedRun next) {

@@ -105,9 +105,4 @@ final class EstimateGate {
                 : "%s looks far too %s to me. Take another look.".formatted(written, direction);
         return Reply.of(Move.SPEAK, words);
     }
-
-    /// Whether the interviewer volunteered this fact.
-    boolean told(HiddenRequirement fact) {
-        return told.contains(fact);
-    }
 }

@@ -48,11 +48,6 @@ public final class EstimateReasoning {
         return List.copyOf(reasoning.figures);
     }
 
-    /// The figures that no later step builds on, in order.
-    public static List<Figure> results(String text) {
-        return unused(figures(text, List.of()));
-    }
-
     static List<Figure> unused(List<Figure> figures) {
         return figures.stream().filter(each -> !each.feedsAny(figures)).toList();
     }

@@ -17,12 +17,6 @@ record Costs(String time, String space, String timeAsSaid, String spaceAsSaid) {
         this(time, space, "", "");
     }
 
-    public Costs updatedBy(Costs later) {
-        Costs ofTime = later.time.isEmpty() ? this : later;
-        Costs ofSpace = later.space.isEmpty() ? this : later;
-        return new Costs(ofTime.time, ofSpace.space, ofTime.timeAsSaid, ofSpace.spaceAsSaid);
-    }
-
     public Optional<StatedCost> statedTime() {
         return StatedCost.of(time, timeAsSaid);
     }

@@ -9,7 +9,7 @@ import com.microsoft.playwright.Page;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import onsite.app.platform.submissions.ExamplePictures;
+import onsite.app.platform.report.ExamplePictures;
 import onsite.catalog.ProblemCatalog;
 import onsite.catalog.ProblemPackage;
 import onsite.exercise.Example;

@@ -1,7 +1,7 @@
 package onsite.app.career.applications;
 
 import java.time.Instant;
-import onsite.app.platform.web.CalendarFile;
+import onsite.app.platform.html.CalendarFile;
 import onsite.career.application.ApplicationBoard;
 import onsite.career.application.Appointment;
 import onsite.career.application.FollowUp;

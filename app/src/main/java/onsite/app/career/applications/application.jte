@@ -1,5 +1,5 @@
 @import onsite.app.platform.web.PageLayout
-@import onsite.app.platform.web.Icons
+@import onsite.app.platform.html.Icons
 @import onsite.app.career.applications.ApplicationView
 @import onsite.career.application.Appointment
 @import onsite.career.application.EmailWriter
@@ -42,7 +42,7 @@
   <div>
     @if(view.action().isPresent())
     !{var next = view.next().orElseThrow(); var action = view.action().get();}
-    @template.platform.web.panel(size = "small", eyebrow = view.when(), title = next.title(), text = next.why(), actions = @`
+    @template.platform.html.panel(size = "small", eyebrow = view.when(), title = next.title(), text = next.why(), actions = @`
       @if(action.fields().isEmpty())<a class="button primary big" href="${action.address()}">${action.words()}</a>
       @else
       <form method="post" action="${action.address()}" class="row">
@@ -51,7 +51,7 @@
       </form>
       @endif`)
     @else
-    @template.platform.web.empty(
+    @template.platform.html.empty(
         title = view.next().map(next -> next.title()).orElse("Nothing due"),
         text = (view.when() + view.next().map(next -> ". " + next.why()).orElse("")))
     @endif
@@ -68,7 +68,7 @@
   @endfor
   <form method="post" action="${page}" id="application-form" autocomplete="off">
     @template.platform.web.form-draft(chrome = chrome, name = "application." + view.application().id(), form = "application-form", noun = "application")
-    @if(form.isOutdated())@template.platform.web.outdated(address = page)@endif
+    @if(form.isOutdated())@template.platform.html.outdated(address = page)@endif
     <input type="hidden" name="seen" value="${view.lastChange()}">
     <h2 id="dates">Dates</h2>
     @for(var row : form.rows())
@@ -84,18 +84,18 @@
         <p id="notes-about" class="complaint" hidden="${!form.isWrong("notes")}">${form.complaint("notes")}</p>
       </div>
     </div>
-    <div class="folds">@template.platform.web.fold(
+    <div class="folds">@template.platform.html.fold(
         title = "Company and contact",
         note = now.contact(),
         open = form.isOutdated() || form.isWrong("company", "role", "contact", "email", "topic", "link"),
         content = @`
       <div class="fields" id="details">
-        @template.platform.web.field(form = form, name = "company", label = "Company")
-        @template.platform.web.field(form = form, name = "role", label = "Role", example = "Backend Engineer")
-        @template.platform.web.field(form = form, name = "link", label = "Link to the posting", length = 4000)
-        @template.platform.web.field(form = form, name = "contact", label = "Contact", example = "Maya Chen")
-        @template.platform.web.field(form = form, name = "email", label = "Their email")
-        @template.platform.web.field(form = form, name = "topic", label = "What you talked about", example = "your data pipeline")
+        @template.platform.html.field(form = form, name = "company", label = "Company")
+        @template.platform.html.field(form = form, name = "role", label = "Role", example = "Backend Engineer")
+        @template.platform.html.field(form = form, name = "link", label = "Link to the posting", length = 4000)
+        @template.platform.html.field(form = form, name = "contact", label = "Contact", example = "Maya Chen")
+        @template.platform.html.field(form = form, name = "email", label = "Their email")
+        @template.platform.html.field(form = form, name = "topic", label = "What you talked about", example = "your data pipeline")
       </div>`)</div>
     <p class="last"><button class="big">Save</button></p>
   </form>
@@ -118,7 +118,7 @@
     <dl class="pairs">@for(var event : view.history())<div><dt>${event.date()}</dt><dd>${event.what()}</dd></div>@endfor</dl>
     <details class="more" open="${view.since().hasComplaints()}"><summary>Fix a mistake</summary>
       <form method="post" action="${page}/since" class="fields">
-        @template.platform.web.field(form = view.since(), name = "on", label = now.isOpen() ? "In this stage since" : "Closed on")
+        @template.platform.html.field(form = view.since(), name = "on", label = now.isOpen() ? "In this stage since" : "Closed on")
         <p class="row"><button>Change date</button><button form="undoing">${view.undoLabel()}</button></p>
       </form>
       <form method="post" action="${page}/undo" id="undoing"><input type="hidden" name="stay" value="1"><input type="hidden" name="at" value="${String.valueOf(view.lastChange())}"></form>

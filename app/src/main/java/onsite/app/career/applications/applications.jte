@@ -2,8 +2,8 @@
 @import java.util.Locale
 @import onsite.exercise.interview.HiringProcess
 @import onsite.app.platform.web.PageLayout
-@import onsite.app.platform.web.Icons
-@import onsite.app.platform.web.ExerciseThumbnail
+@import onsite.app.platform.html.Icons
+@import onsite.app.platform.html.ExerciseThumbnail
 @import onsite.exercise.text.HumanFormat
 @import onsite.app.career.applications.BoardView
 @param PageLayout chrome
@@ -32,7 +32,7 @@
   </div>
   <div id="next-step">
     @if(view.next().isEmpty())
-    @template.platform.web.panel(
+    @template.platform.html.panel(
         eyebrow = "No applications yet",
         title = "Where did you apply?",
         text = "Onsite reminds you when to follow up, and writes the emails for you.",
@@ -40,7 +40,7 @@
         actions = @`@template.career.applications.adding(view = view)`)
     @else
     !{var next = view.next().get();}
-    @template.platform.web.panel(
+    @template.platform.html.panel(
         eyebrow = next.eyebrow(),
         note = next.aside(),
         title = next.title(),
@@ -95,7 +95,7 @@
       @if(!view.ended().isEmpty())
       !{int firstDue = view.ended().stream().map(each -> each.due().isEmpty()).toList().indexOf(false);}
       !{var ended = chrome.paging().page(view.ended(), "/applications#closed", Math.max(0, firstDue));}
-      @template.platform.web.fold(
+      @template.platform.html.fold(
           id = "closed",
           title = "Closed applications",
           note = String.valueOf(view.ended().size()),
@@ -104,10 +104,10 @@
       <ul class="inside shortcuts">@for(var each : ended.items())
         <li><a href="/applications/${each.id()}">${each.company()}</a> <span>@if(!each.due().isEmpty())<b>${each.due()} today.</b> @endif${each.how()}, ${each.when()}</span></li>
       @endfor</ul>
-      @template.platform.web.pager(links = ended.links(), name = "Closed applications")`)
+      @template.platform.html.pager(links = ended.links(), name = "Closed applications")`)
       @endif
       @if(!view.odds().isEmpty())
-      @template.platform.web.fold(title = "Your odds so far", content = @`
+      @template.platform.html.fold(title = "Your odds so far", content = @`
       <div class="inside">
         <dl class="pairs">
           @for(var chance : view.odds())
@@ -134,7 +134,7 @@
       @endif
       @if(view.usual().isPresent())
       !{var usual = view.usual().get();}
-      @template.platform.web.fold(title = "How hiring usually works", note = usual.weeks() + " weeks", content = @`
+      @template.platform.html.fold(title = "How hiring usually works", note = usual.weeks() + " weeks", content = @`
       <div class="inside">
         <dl class="pairs">
           @for(var stage : usual.stages())

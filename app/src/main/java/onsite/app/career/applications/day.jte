@@ -1,6 +1,6 @@
 @import onsite.app.platform.web.PageLayout
-@import onsite.app.platform.web.Icons
-@import onsite.app.platform.web.ExerciseThumbnail
+@import onsite.app.platform.html.Icons
+@import onsite.app.platform.html.ExerciseThumbnail
 @import onsite.app.career.applications.InterviewDayView
 @param PageLayout chrome
 @param InterviewDayView view
@@ -10,7 +10,7 @@
   @template.career.applications.tabs(current = "/day")
   <div class="whole breathing" data-in="${breath.in()}" data-hold="${breath.hold()}" data-out="${breath.out()}" data-empty="${breath.holdEmpty()}" data-rounds="${breath.rounds()}">
     <h1 class="unseen">Interview day</h1>
-    @template.platform.web.panel(
+    @template.platform.html.panel(
         eyebrow = view.interview(),
         note = view.when(),
         title = "Breathe first",
@@ -22,14 +22,14 @@
     <div class="list-head"><h2 id="lists">Checklists</h2></div>
     <div class="folds">
       @for(var list : day.lists())
-      @template.platform.web.fold(title = list.name(), id = list.id(), open = view.isNow(list), content = @`
+      @template.platform.html.fold(title = list.name(), id = list.id(), open = view.isNow(list), content = @`
       <div class="inside">
         <ul class="checks">@for(var each : list.dos())<li><label><input type="checkbox"> ${each}</label></li>@endfor</ul>
         @if(!list.donts().isEmpty())<p class="muted"><b>Avoid:</b> ${String.join(" ", list.donts())}</p>@endif
       </div>`)
       @endfor
       @if(!day.reframes().isEmpty())
-      @template.platform.web.fold(
+      @template.platform.html.fold(
           title = "When you feel anxious",
           content = @`<div class="inside">@for(var each : day.reframes())<p><b>“${each.thought()}”</b><br>${each.kinder()}</p>@endfor</div>`)
       @endif
@@ -47,9 +47,9 @@
         </form>
       </li>
     @endfor</ul>
-    @template.platform.web.pager(links = wins.links(), name = "Your wins")
+    @template.platform.html.pager(links = wins.links(), name = "Your wins")
     <form method="post" action="/day/wins" class="fields">
-      @template.platform.web.field(form = view.win(), name = "text", label = view.question(), length = 500)
+      @template.platform.html.field(form = view.win(), name = "text", label = view.question(), length = 500)
       <p><button>Add a win</button></p>
     </form>
   </aside>

@@ -11,7 +11,7 @@
     <h1 id="title">${view.title()}</h1>
     @if(view.sender().isEmpty() || view.signature().hasComplaints())
     <form method="post" action="${here}/signature" class="fields adding">
-      @template.platform.web.field(form = view.signature(), name = "name", label = "How do you sign your emails?")
+      @template.platform.html.field(form = view.signature(), name = "name", label = "How do you sign your emails?")
       <button>Save</button>
     </form>
     @endif

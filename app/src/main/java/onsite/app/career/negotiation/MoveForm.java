@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import onsite.app.platform.web.Form;
+import onsite.app.platform.html.Form;
 import onsite.career.negotiation.Negotiation;
 import onsite.career.negotiation.NegotiationMove;
 import onsite.career.negotiation.NegotiationMove.Kind;

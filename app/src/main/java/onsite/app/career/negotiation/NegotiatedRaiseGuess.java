@@ -2,7 +2,7 @@ package onsite.app.career.negotiation;
 
 import java.util.Locale;
 import java.util.stream.Stream;
-import onsite.app.platform.rounds.VoteGuessView;
+import onsite.app.platform.answers.VoteGuessView;
 import onsite.career.negotiation.Negotiation;
 import onsite.career.negotiation.NegotiationState;
 import onsite.exercise.KebabCaseEnum;

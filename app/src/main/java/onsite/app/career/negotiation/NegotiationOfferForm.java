@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
-import onsite.app.platform.web.Form;
+import onsite.app.platform.html.Form;
 import onsite.app.platform.web.FormParams;
 import onsite.career.negotiation.FixedTerms;
 import onsite.career.negotiation.GrantTerms;

@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import onsite.app.platform.answers.VoteGuessView;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
+import onsite.app.platform.html.Form;
+import onsite.app.platform.lifecycle.SessionEventLog;
 import onsite.app.platform.modelclient.LanguageModelClient;
-import onsite.app.platform.refusal.Refusals;
-import onsite.app.platform.rounds.VoteGuessView;
-import onsite.app.platform.session.SessionEventLog;
 import onsite.app.platform.store.SubmissionId;
-import onsite.app.platform.web.Form;
+import onsite.app.platform.text.Refusals;
 import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.app.platform.web.RepeatedForms;
@@ -236,7 +236,7 @@ public record NegotiationPages(AppContext app) implements Routes {
         Stored stored = find(app.user(context), context);
         if (stored.needsGuess()) {
             VoteGuessView view = NegotiatedRaiseGuess.view(stored.id(), stored.practice());
-            app.show(context, "platform/rounds/guess", "Your guess", Section.MOCK, view);
+            app.show(context, "platform/answers/guess", "Your guess", Section.MOCK, view);
         } else {
             context.redirect("/negotiation/" + stored.id(), HttpStatus.SEE_OTHER);
         }

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import onsite.app.platform.rounds.DebriefView;
+import onsite.app.platform.answers.DebriefView;
 import onsite.app.platform.web.FormParams;
 import onsite.career.negotiation.Negotiation;
 import onsite.career.negotiation.NegotiationDebrief;

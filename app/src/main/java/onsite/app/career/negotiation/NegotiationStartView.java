@@ -2,7 +2,7 @@ package onsite.app.career.negotiation;
 
 import java.util.List;
 import java.util.Optional;
-import onsite.app.platform.web.FormattedTime;
+import onsite.app.platform.html.FormattedTime;
 import onsite.career.negotiation.NegotiationSetup;
 import onsite.career.negotiation.Recruiter;
 import onsite.career.negotiation.StrategyResult;

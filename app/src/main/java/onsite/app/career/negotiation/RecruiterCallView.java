@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import onsite.app.platform.web.Form;
+import onsite.app.platform.html.Form;
 import onsite.career.negotiation.DialogueLine;
 import onsite.career.negotiation.DialogueOption;
 import onsite.career.negotiation.FixedTerms;

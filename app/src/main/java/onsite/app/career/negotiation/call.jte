@@ -1,5 +1,5 @@
 @import onsite.app.platform.web.PageLayout
-@import onsite.app.platform.web.Icons
+@import onsite.app.platform.html.Icons
 @import onsite.app.career.negotiation.RecruiterCallView
 @param PageLayout chrome
 @param RecruiterCallView view

@@ -3,7 +3,7 @@
 @import onsite.career.negotiation.NegotiationState
 @param PageLayout chrome
 @param NegotiationResultView view
-@template.platform.rounds.debrief(chrome = chrome, view = view.debrief(), moment = @`
+@template.platform.answers.debrief(chrome = chrome, view = view.debrief(), moment = @`
   @if(view.percent() > 0)
   <svg class="won-share" role="img" aria-label="${view.debrief().result()}">
     <rect class="missing" x="1" y="1" width="99.6%" height="26" rx="4"/>
@@ -14,7 +14,7 @@
 `, next = @`
   @if(view.analysis().next().isPresent())
   !{var next = view.analysis().next().get();}
-  @template.platform.web.panel(
+  @template.platform.html.panel(
       size = "small",
       eyebrow = "Up next",
       note = "5 min",
@@ -22,7 +22,7 @@
       text = "This time, say: “" + next.instead() + "”",
       actions = @`<form class="row" method="post" action="/negotiation/${view.id()}/replay"><button class="primary big" name="move" value="${next.move()}">Replay from here</button></form>`)
   @else
-  @template.platform.web.panel(
+  @template.platform.html.panel(
       size = "small",
       eyebrow = "Up next",
       note = "5 min",
@@ -31,7 +31,7 @@
       actions = @`<a class="button primary big" href="/negotiation">Choose a recruiter</a>`)
   @endif
 `, more = @`
-  @template.platform.web.fold(title = "What each move got you", id = "moves", open = view.debrief().rows().isEmpty(), content = @`
+  @template.platform.html.fold(title = "What each move got you", id = "moves", open = view.debrief().rows().isEmpty(), content = @`
   <div class="inside">
     <ul class="notes">@for(var row : view.moves())
       <li>
@@ -51,7 +51,7 @@
     @endfor</ul>
     <p class="hint-line">${view.practice().setup().recruiter().person()} is simulated. A real recruiter may have more to give, or less.</p>
   </div>`)
-  @template.platform.web.fold(
+  @template.platform.html.fold(
       title = "The conversation",
       open = view.debrief().rows().isEmpty(),
       content = @`<div class="inside dialogue">@template.career.negotiation.talks(

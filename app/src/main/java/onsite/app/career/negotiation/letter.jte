@@ -10,26 +10,26 @@
   <div class="fields">@template.career.negotiation.terms(form = form)</div>
   <h2>What you want</h2>
   <div class="fields">
-    @template.platform.web.field(
+    @template.platform.html.field(
         form = form,
         name = "want-base",
         label = "Base salary you want",
         example = "195K-210K",
         hint = "For a range, start at a number you’d sign for")
-    @template.platform.web.field(form = form, name = "want-stock", label = "Stock you want", example = "320K")
-    @template.platform.web.field(form = form, name = "want-sign-on", label = "Sign-on bonus you want", example = "75K")
+    @template.platform.html.field(form = form, name = "want-stock", label = "Stock you want", example = "320K")
+    @template.platform.html.field(form = form, name = "want-sign-on", label = "Sign-on bonus you want", example = "75K")
   </div>
   <details class="more" open="${view.uses("want-remote", "want-relocation", "want-vacation", "want-education")}"><summary>Remote work, relocation, vacation, and education</summary><div class="fields">
-    @template.platform.web.field(form = form, name = "want-remote", label = "Remote days per week", example = "3")
-    @template.platform.web.field(form = form, name = "want-relocation", label = "Relocation budget", example = "15K")
-    @template.platform.web.field(form = form, name = "want-vacation", label = "Extra vacation days", example = "5")
-    @template.platform.web.field(form = form, name = "want-education", label = "Learning budget per year", example = "3K")
+    @template.platform.html.field(form = form, name = "want-remote", label = "Remote days per week", example = "3")
+    @template.platform.html.field(form = form, name = "want-relocation", label = "Relocation budget", example = "15K")
+    @template.platform.html.field(form = form, name = "want-vacation", label = "Extra vacation days", example = "5")
+    @template.platform.html.field(form = form, name = "want-education", label = "Learning budget per year", example = "3K")
   </div></details>
   <details class="more" open="${view.uses("rival", "rival-average", "current", "strength", "walk")}"><summary>Your reasons</summary><div class="fields">
-    @template.platform.web.field(form = form, name = "rival", label = "Other offer from", hint = "Only if it’s true")
-    @template.platform.web.field(form = form, name = "rival-average", label = "What it pays per year", example = "335K", hint = "Total, averaged over four years")
-    @template.platform.web.field(form = form, name = "current", label = "What you make now", example = "320K", hint = "Total per year, only if it’s more")
-    <div class="all">@template.platform.web.field(
+    @template.platform.html.field(form = form, name = "rival", label = "Other offer from", hint = "Only if it’s true")
+    @template.platform.html.field(form = form, name = "rival-average", label = "What it pays per year", example = "335K", hint = "Total, averaged over four years")
+    @template.platform.html.field(form = form, name = "current", label = "What you make now", example = "320K", hint = "Total per year, only if it’s more")
+    <div class="all">@template.platform.html.field(
         form = form,
         name = "strength",
         label = "What you’d bring to the team",
@@ -37,8 +37,8 @@
     <div class="all checks"><label><input type="checkbox" name="walk" value="yes" checked="${form.has("walk")}"> Say that I can’t accept the offer as it stands. I’m ready to walk away.</label></div>
   </div></details>
   <details class="more" open="${written || view.uses("to", "from")}"><summary>Names</summary><div class="fields">
-    @template.platform.web.field(form = form, name = "to", label = "Recruiter’s name", example = "Maya")
-    @template.platform.web.field(form = form, name = "from", label = "Your name")
+    @template.platform.html.field(form = form, name = "to", label = "Recruiter’s name", example = "Maya")
+    @template.platform.html.field(form = form, name = "from", label = "Your name")
   </div></details>
   <p class="last"><button class="${written ? "big" : "primary big"}" name="write" value="yes">${written ? "Update the email" : "Write the email"}</button></p>
 </form>`;}
@@ -60,14 +60,14 @@
   </section>
   @if(written)
   <div>@template.career.applications.sending()</div>
-  <div class="folds">@template.platform.web.fold(
+  <div class="folds">@template.platform.html.fold(
       title = "Change the numbers and names",
       open = form.hasComplaints(),
       content = @`<div class="inside">${numbers}</div>`)</div>
   @else
   <aside aria-labelledby="result">
     <h2 id="result">Your email</h2>
-    @template.platform.web.sketch(sketch = onsite.app.platform.web.ExerciseThumbnail.named("letter"))
+    @template.platform.html.sketch(sketch = onsite.app.platform.html.ExerciseThumbnail.named("letter"))
     <p class="muted">Enter what they offered and what you want. Onsite writes the email, and you send it.</p>
   </aside>
   @endif

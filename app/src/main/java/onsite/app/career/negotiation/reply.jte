@@ -13,7 +13,7 @@
       @if(!option.note().isEmpty()) <small class="hint-line" id="note-${kind}">${option.note()}</small>@endif
       @if(isRefused)<span class="complaint" id="complaint" role="alert">${view.complaint()}</span>@endif
     </p>
-    @for(var blank : option.blanks())@template.platform.web.choices(form = view.sent(), name = blank.field(), about = "complaint")@endfor
+    @for(var blank : option.blanks())@template.platform.html.choices(form = view.sent(), name = blank.field(), about = "complaint")@endfor
   </div>
   @elseif(saying.amount().isEmpty())
   <label for="say-${kind}">“${saying.before()}”@if(!option.note().isEmpty()) <small class="hint-line" id="note-${kind}">${option.note()}</small>@endif</label>
@@ -26,7 +26,7 @@
       @if(!option.note().isEmpty()) <small class="hint-line" id="note-${kind}">${option.note()}</small>@endif
       @if(isRefused)<span class="complaint" id="complaint" role="alert">${view.complaint()}</span>@endif
     </p>
-    @template.platform.web.choices(form = view.sent(), name = "amount-" + kind, about = "complaint")
+    @template.platform.html.choices(form = view.sent(), name = "amount-" + kind, about = "complaint")
   </div>
   @endif
 </li>

@@ -1,5 +1,5 @@
 @import onsite.app.platform.web.PageLayout
-@import onsite.app.platform.web.ExerciseThumbnail
+@import onsite.app.platform.html.ExerciseThumbnail
 @import onsite.app.career.negotiation.NegotiationStartView
 @param PageLayout chrome
 @param NegotiationStartView view
@@ -10,7 +10,7 @@
     <h1 class="unseen">Negotiation</h1>
     @if(view.prepared().isPresent())
     !{var call = view.prepared().get();}
-    @template.platform.web.panel(
+    @template.platform.html.panel(
         eyebrow = "Practice negotiating",
         note = "5 min",
         title = "Get more from " + call.setup().company(),
@@ -24,7 +24,7 @@
           </form>`)
     @elseif(view.open().isPresent())
     !{var open = view.open().get();}
-    @template.platform.web.panel(
+    @template.platform.html.panel(
         eyebrow = "Practice negotiating",
         note = open.result(),
         title = open.company() + " offer",
@@ -33,7 +33,7 @@
         actions = @`<a class="button primary big" href="/negotiation/${open.id()}#latest">Continue</a>`)
     @else
     !{var setup = view.next().setup();}
-    @template.platform.web.panel(
+    @template.platform.html.panel(
         eyebrow = "Practice negotiating",
         note = "Made-up offer, 5 min",
         title = setup.company() + " wants to hire you",
@@ -62,16 +62,16 @@
         </a>
       </li>
     @endfor</ul>
-    @template.platform.web.pager(links = calls.links(), name = "Your negotiations")
+    @template.platform.html.pager(links = calls.links(), name = "Your negotiations")
     @endif
     <div class="folds">
-      @template.platform.web.fold(title = "Use your own offer", open = !own.values().isEmpty() || own.hasComplaints(), content = @`
+      @template.platform.html.fold(title = "Use your own offer", open = !own.values().isEmpty() || own.hasComplaints(), content = @`
       <form method="post" action="/negotiation" class="fields" id="own">
         @template.career.negotiation.terms(form = own)
-        @template.platform.web.field(form = own, name = "rival", label = "Other offer from", hint = "Only if you have one")
-        @template.platform.web.field(form = own, name = "rival-average", label = "What it pays per year", example = "335K", hint = "Total, averaged over four years")
-        @template.platform.web.field(form = own, name = "current", label = "What you make now", example = "320K", hint = "Total per year. It only helps if it’s more")
-        <div class="all">@template.platform.web.select(
+        @template.platform.html.field(form = own, name = "rival", label = "Other offer from", hint = "Only if you have one")
+        @template.platform.html.field(form = own, name = "rival-average", label = "What it pays per year", example = "335K", hint = "Total, averaged over four years")
+        @template.platform.html.field(form = own, name = "current", label = "What you make now", example = "320K", hint = "Total per year. It only helps if it’s more")
+        <div class="all">@template.platform.html.select(
             form = own,
             name = "recruiter",
             label = "Negotiate with",
@@ -83,7 +83,7 @@
             `)</div>
         <p><button>Start with this offer</button></p>
       </form>`)
-      @template.platform.web.fold(title = "What works", note = "Average gain over four years", content = @`
+      @template.platform.html.fold(title = "What works", note = "Average gain over four years", content = @`
       <div class="inside">
         <dl class="pairs">
           @for(var row : view.outcomes())

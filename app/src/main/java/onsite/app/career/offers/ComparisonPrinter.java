@@ -2,7 +2,7 @@ package onsite.app.career.offers;
 
 import java.io.PrintStream;
 import java.util.List;
-import onsite.app.platform.terminal.Terminal;
+import onsite.app.platform.text.Terminal;
 import onsite.app.platform.text.TextLayout;
 import onsite.career.offer.Compensation;
 import onsite.career.offer.OfferComparison;

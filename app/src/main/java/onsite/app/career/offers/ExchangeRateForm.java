@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import onsite.app.platform.web.Form;
+import onsite.app.platform.html.Form;
 import onsite.career.offer.ExchangeRates;
 import onsite.career.offer.MoneyFormat;
 import onsite.career.typed.InputParser;

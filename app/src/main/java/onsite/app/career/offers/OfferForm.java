@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import onsite.app.platform.web.Form;
+import onsite.app.platform.html.Form;
 import onsite.career.offer.Offer;
 import onsite.career.typed.ParseResult;
 import onsite.career.typed.ParseResult.Choice;

@@ -2,7 +2,7 @@ package onsite.app.career.offers;
 
 import java.util.Optional;
 import java.util.stream.Stream;
-import onsite.app.platform.web.Form;
+import onsite.app.platform.html.Form;
 
 /// The form for one offer.
 ///

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import onsite.app.platform.web.Form;
+import onsite.app.platform.html.Form;
 import onsite.exercise.interview.Level;
 import onsite.exercise.text.HumanFormat;
 

@@ -2,7 +2,7 @@
 @import onsite.app.career.offers.MarketPayTable
 @param MarketPayTable table
 @if(!table.senior().isEmpty())
-@template.platform.web.fold(title = "Senior pay, part by part", id = "senior", content = @`
+@template.platform.html.fold(title = "Senior pay, part by part", id = "senior", content = @`
 <div class="inside">
   <div class="table-frame" tabindex="0" role="group" aria-label="Senior pay by company"><table class="dense">
     <thead><tr><th scope="col">Company</th>@for(String part : List.of("Base", "Bonus", "Stock per year", "Total"))<th scope="col" class="number">${part}</th>@endfor</tr></thead>

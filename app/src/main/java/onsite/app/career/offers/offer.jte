@@ -15,55 +15,55 @@
   @endif
   <form method="post" action="${view.id().isEmpty() ? "/offers" : "/offers/" + view.id()}" id="offer-form" autocomplete="off" data-once>
     @template.platform.web.form-draft(chrome = chrome, name = "offer." + (view.id().isEmpty() ? "new" : view.id()), form = "offer-form", noun = "offer")
-    @if(view.outdated())@template.platform.web.outdated(address = "/offers/" + view.id())@endif
+    @if(view.outdated())@template.platform.html.outdated(address = "/offers/" + view.id())@endif
     <input type="hidden" name="seen" value="${view.seen()}">
     <div class="fields paired">
-      @template.platform.web.field(form = form, name = "company", label = "Company")
-      @template.platform.web.field(form = form, name = "level", label = "Level", example = "L5")
-      @template.platform.web.field(form = form, name = "currency", label = "Currency", example = "USD")
-      @template.platform.web.field(form = form, name = "base", label = "Base per year", example = "180K")
-      @template.platform.web.field(form = form, name = "bonus", label = "Bonus target", example = "20% or 30K")
-      @template.platform.web.field(form = form, name = "sign-on-1", label = "Sign-on in year 1", example = "50K")
-      @template.platform.web.field(form = form, name = "stock", label = "Total stock grant", example = "280K")
-      @template.platform.web.field(form = form, name = "schedule", label = "Vesting, % a year", example = "25/25/25/25", hint = "100 for a one-year grant")
-      @template.platform.web.field(form = form, name = "cliff", label = "Cliff in months", hint = "Nothing vests before that")
+      @template.platform.html.field(form = form, name = "company", label = "Company")
+      @template.platform.html.field(form = form, name = "level", label = "Level", example = "L5")
+      @template.platform.html.field(form = form, name = "currency", label = "Currency", example = "USD")
+      @template.platform.html.field(form = form, name = "base", label = "Base per year", example = "180K")
+      @template.platform.html.field(form = form, name = "bonus", label = "Bonus target", example = "20% or 30K")
+      @template.platform.html.field(form = form, name = "sign-on-1", label = "Sign-on in year 1", example = "50K")
+      @template.platform.html.field(form = form, name = "stock", label = "Total stock grant", example = "280K")
+      @template.platform.html.field(form = form, name = "schedule", label = "Vesting, % a year", example = "25/25/25/25", hint = "100 for a one-year grant")
+      @template.platform.html.field(form = form, name = "cliff", label = "Cliff in months", hint = "Nothing vests before that")
       @template.career.offers.renews(form = form)
     </div>
     <div class="folds">
-      @template.platform.web.fold(
+      @template.platform.html.fold(
           title = "Shares, refreshers and benefits",
           open = view.uses("shares", "price", "refresher", "sign-on-2", "benefits") || !form.complaint("frequency").isEmpty(),
           content = @`
       <div class="fields">
-        @template.platform.web.field(form = form, name = "shares", label = "Shares", hint = "Instead of the total grant")
-        @template.platform.web.field(form = form, name = "price", label = "Price of one share")
-        @template.platform.web.select(
+        @template.platform.html.field(form = form, name = "shares", label = "Shares", hint = "Instead of the total grant")
+        @template.platform.html.field(form = form, name = "price", label = "Price of one share")
+        @template.platform.html.select(
             form = form,
             name = "frequency",
             label = "Vests",
             options = @`@for(String each : java.util.List.of("quarterly", "monthly", "yearly"))<option value="${each}" selected="${form.value("frequency").equals(each)}">${each}</option>@endfor`)
-        @template.platform.web.field(
+        @template.platform.html.field(
             form = form,
             name = "refresher",
             label = "Yearly refresher grant",
             hint = "Vests over four years, or over one if your first grant does. Only count it if they promised it")
-        @template.platform.web.field(form = form, name = "sign-on-2", label = "Sign-on in year 2")
-        @template.platform.web.field(form = form, name = "benefits", label = "Benefits per year", hint = "What you'd otherwise pay for yourself")
+        @template.platform.html.field(form = form, name = "sign-on-2", label = "Sign-on in year 2")
+        @template.platform.html.field(form = form, name = "benefits", label = "Benefits per year", hint = "What you'd otherwise pay for yourself")
       </div>`)
-      @template.platform.web.fold(title = "Startup options", open = view.hasOptions(), content = @`
+      @template.platform.html.fold(title = "Startup options", open = view.hasOptions(), content = @`
       <p class="hint-line">Ask the company for these numbers. About half of all venture investments lose money, and employees get paid last.</p>
       <div class="fields">
-        @template.platform.web.field(form = form, name = "options", label = "Options", example = "100,000")
-        @template.platform.web.field(form = form, name = "strike", label = "Strike price", example = "5")
-        @template.platform.web.field(form = form, name = "all-shares", label = "Total shares, fully diluted", example = "100M")
-        @template.platform.web.field(form = form, name = "preferred-price", label = "Investors' price per share", example = "5", hint = "In the latest round")
-        @template.platform.web.field(form = form, name = "preferences", label = "Liquidation preferences", example = "120M", hint = "What investors get back first")
-        @template.platform.web.field(
+        @template.platform.html.field(form = form, name = "options", label = "Options", example = "100,000")
+        @template.platform.html.field(form = form, name = "strike", label = "Strike price", example = "5")
+        @template.platform.html.field(form = form, name = "all-shares", label = "Total shares, fully diluted", example = "100M")
+        @template.platform.html.field(form = form, name = "preferred-price", label = "Investors' price per share", example = "5", hint = "In the latest round")
+        @template.platform.html.field(form = form, name = "preferences", label = "Liquidation preferences", example = "120M", hint = "What investors get back first")
+        @template.platform.html.field(
             form = form,
             name = "preferred-shares",
             label = "Investors' shares",
             hint = "If you leave this out: preferences divided by the price")
-        <div class="all">@template.platform.web.select(
+        <div class="all">@template.platform.html.select(
             form = form,
             name = "participating",
             label = "After that, investors",
@@ -72,16 +72,16 @@
               <option value="true"
                   selected="${form.value("participating").equals("true")}">also get their share of the rest</option>
             `)</div>
-        @template.platform.web.field(form = form, name = "cap", label = "Cap for both together", example = "3", hint = "As a multiple of the preferences")
-        @template.platform.web.field(form = form, name = "dilution", label = "Percent sold in future rounds", example = "20, 15")
-        @template.platform.web.field(
+        @template.platform.html.field(form = form, name = "cap", label = "Cap for both together", example = "3", hint = "As a multiple of the preferences")
+        @template.platform.html.field(form = form, name = "dilution", label = "Percent sold in future rounds", example = "20, 15")
+        @template.platform.html.field(
             form = form,
             name = "exits",
             label = "How likely is a sale for…",
             example = "250M 15%, 500M 10%, 1B 5%",
             hint = "Your estimate. In all other cases, options pay nothing")
-        @template.platform.web.field(form = form, name = "option-years", label = "Years your options vest over", hint = "4 if you leave this out")
-        @template.platform.web.field(form = form, name = "option-cliff", label = "Option cliff in months", hint = "12 if you leave this out")
+        @template.platform.html.field(form = form, name = "option-years", label = "Years your options vest over", hint = "4 if you leave this out")
+        @template.platform.html.field(form = form, name = "option-cliff", label = "Option cliff in months", hint = "12 if you leave this out")
       </div>`)
     </div>
     @if(!form.complaint(OfferForm.WHOLE).isEmpty())<p class="complaint last" role="alert">${form.complaint(OfferForm.WHOLE)}</p>@endif
@@ -101,7 +101,7 @@
     <p class="chart-key"><span class="swatch cash"></span>Cash <span class="swatch stock"></span>Stock <span class="swatch mean"></span>Average</p>
     @if(view.saved().get().weak())<p class="hint-line">The red box shows how far year 1 falls below the average.</p>@endif
     @else
-    @template.platform.web.sketch(sketch = onsite.app.platform.web.ExerciseThumbnail.named("offer"))
+    @template.platform.html.sketch(sketch = onsite.app.platform.html.ExerciseThumbnail.named("offer"))
     <p class="muted">Save, and you'll see each year's pay.</p>
     @endif
   </aside>

@@ -1,6 +1,6 @@
 @import onsite.app.platform.web.PageLayout
-@import onsite.app.platform.web.Icons
-@import onsite.app.platform.web.ExerciseThumbnail
+@import onsite.app.platform.html.Icons
+@import onsite.app.platform.html.ExerciseThumbnail
 @import onsite.app.career.offers.OffersView
 @param PageLayout chrome
 @param OffersView view
@@ -21,7 +21,7 @@
   @if(view.offers().isEmpty())
   <form method="post" action="/offers/examples" class="whole">
     <h1 class="unseen">Offers</h1>
-    @template.platform.web.panel(
+    @template.platform.html.panel(
         eyebrow = "No offers yet",
         title = "What does it really pay?",
         text = "Enter an offer to see what it pays each year, and what to ask for.",
@@ -76,7 +76,7 @@
   </section>
   <aside aria-label="What to ask for">
     <div id="ask">@if(view.question().isPresent())
-      @template.platform.web.panel(
+      @template.platform.html.panel(
           size = "small",
           eyebrow = "Before you compare",
           title = view.question().get().text(),
@@ -88,7 +88,7 @@
       </form>`)
     @elseif(view.panel().isPresent())
       !{var panel = view.panel().get();}
-      @template.platform.web.panel(size = "small", eyebrow = panel.eyebrow(), title = panel.title(), text = panel.asks().isEmpty() ? panel.hint() : "", actions = @`
+      @template.platform.html.panel(size = "small", eyebrow = panel.eyebrow(), title = panel.title(), text = panel.asks().isEmpty() ? panel.hint() : "", actions = @`
       @if(!panel.asks().isEmpty())<ul class="amounts stack">@for(var ask : panel.asks())<li><b>${ask.amount()}</b> ${ask.where()}</li>@endfor</ul>@endif
       <a class="button primary big" href="${panel.practice()}">Practice asking</a>`)
       @if(!panel.asks().isEmpty())<p class="hint-line">${panel.hint()}</p>@endif
@@ -109,7 +109,7 @@
   <div class="folds whole">
     @if(view.rates().isPresent() && !view.rates().get().isOpen())@template.career.offers.rates(rates = view.rates().get())@endif
     @if(!view.setAside().isEmpty())
-    @template.platform.web.fold(title = "Examples", note = "Not compared with your offers", content = @`
+    @template.platform.html.fold(title = "Examples", note = "Not compared with your offers", content = @`
     <div class="inside stack" id="set-aside">
       @for(var example : view.setAside())
       <form method="post" action="/offers/${example.id()}/remove" class="row">
@@ -120,7 +120,7 @@
     </div>`)
     @endif
     @for(var exits : view.exits())
-    @template.platform.web.fold(title = "If " + exits.name() + " sells for…", note = "What your options pay", content = @`
+    @template.platform.html.fold(title = "If " + exits.name() + " sells for…", note = "What your options pay", content = @`
     <div class="inside reading">
       <div class="table-frame" tabindex="0" role="group" aria-label="What your options pay"><table class="dense">
         <thead><tr><th scope="col">Sale price</th>@for(String year : exits.years())<th scope="col" class="number">${year}</th>@endfor</tr></thead>
@@ -130,7 +130,7 @@
       <p class="hint-line">${exits.assumes()}</p>
     </div>`)
     @endfor
-    @template.platform.web.fold(title = "Besides money", note = "Rate each from 1 to 5", content = @`
+    @template.platform.html.fold(title = "Besides money", note = "Rate each from 1 to 5", content = @`
     <form method="post" action="/offers/weights" class="inside" id="fit">
       <div class="table-frame" tabindex="0" role="group" aria-label="Ratings, where 5 is best"><table class="dense">
         <thead><tr><th scope="col">What matters</th><th scope="col">Weight</th>@for(var offer : view.offers())<th scope="col">${offer.name()}</th>@endfor</tr></thead>

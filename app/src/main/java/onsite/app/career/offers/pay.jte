@@ -1,5 +1,5 @@
 @import onsite.app.platform.web.PageLayout
-@import onsite.app.platform.web.Icons
+@import onsite.app.platform.html.Icons
 @import onsite.app.career.offers.PayView
 @param PageLayout chrome
 @param PayView view
@@ -36,16 +36,16 @@
     </p>
   </section>
   <form method="post" action="/pay/private">
-    @template.platform.web.panel(
+    @template.platform.html.panel(
         size = "small",
         id = "private",
         eyebrow = "Before the recruiter calls",
         title = "Know your two numbers",
         text = "Keep them to yourself, and ask what the budget for the role is.",
         actions = @`
-    @template.platform.web.field(form = form, name = "goal", label = "I'd sign right away for", example = "350K")
-    @template.platform.web.field(form = form, name = "limit", label = "I'd walk away below", example = "280K", hint = "Per year, everything included")
-    @template.platform.web.field(form = form, name = "currency", label = "Currency", hint = "For amounts you enter without a currency")
+    @template.platform.html.field(form = form, name = "goal", label = "I'd sign right away for", example = "350K")
+    @template.platform.html.field(form = form, name = "limit", label = "I'd walk away below", example = "280K", hint = "Per year, everything included")
+    @template.platform.html.field(form = form, name = "currency", label = "Currency", hint = "For amounts you enter without a currency")
     @template.career.offers.was(saved = view.saved(), names = onsite.app.career.offers.PayPages.PRIVATE)
     <button class="primary big">Save</button>`)
   </form>
@@ -61,18 +61,18 @@
         </form>
       </li>
     @endfor</ul>
-    <div class="folds">@template.platform.web.fold(title = "Add a number", open = form.has("company") || !form.complaint("company").isEmpty(), content = @`
+    <div class="folds">@template.platform.html.fold(title = "Add a number", open = form.has("company") || !form.complaint("company").isEmpty(), content = @`
     @template.platform.web.form-draft(chrome = chrome, name = "pay.new", form = "pay-form", noun = "form")
     <form method="post" action="/pay" class="fields adding" id="pay-form" autocomplete="off" data-once>
-      @template.platform.web.field(form = form, name = "company", label = "Company")
-      @template.platform.web.field(form = form, name = "level", label = "Level", example = "L5")
-      @template.platform.web.field(form = form, name = "total", label = "Total per year", example = "$250K or €90K")
-      @template.platform.web.field(form = form, name = "place", label = "Where", example = "Seattle")
-      @template.platform.web.field(form = form, name = "source", label = "From", example = "a friend, May 2026")
+      @template.platform.html.field(form = form, name = "company", label = "Company")
+      @template.platform.html.field(form = form, name = "level", label = "Level", example = "L5")
+      @template.platform.html.field(form = form, name = "total", label = "Total per year", example = "$250K or €90K")
+      @template.platform.html.field(form = form, name = "place", label = "Where", example = "Seattle")
+      @template.platform.html.field(form = form, name = "source", label = "From", example = "a friend, May 2026")
       <button>Add</button>
     </form>`)
     @if(view.table().isPresent())@template.career.offers.background(table = view.table().get())@endif
-    @template.platform.web.fold(title = "Work out your number", content = @`
+    @template.platform.html.fold(title = "Work out your number", content = @`
     <div class="inside prose"><ul>
       <li><b>Look it up.</b> On levels.fyi and Blind, engineers report their own offers. The US Department of Labor publishes the salaries in H-1B applications, which cover base pay only.</li>
       <li><b>Add up what you make now,</b> including the bonus and unvested stock that you'd give up. Only mention it if it's higher than their offer.</li>

@@ -2,8 +2,8 @@ package onsite.app.career.stories;
 
 import java.util.List;
 import java.util.Optional;
+import onsite.app.platform.answers.StoryFeedbackView;
 import onsite.app.platform.practice.SelfRatingView;
-import onsite.app.platform.stories.StoryFeedbackView;
 
 /// The view model of the page for rehearsing a story out loud.
 ///

@@ -3,7 +3,7 @@ package onsite.app.career.stories;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import onsite.app.platform.stories.StoryFeedbackView;
+import onsite.app.platform.answers.StoryFeedbackView;
 import onsite.career.story.Story;
 import onsite.career.story.StoryFeedback;
 import onsite.career.story.StorySection;

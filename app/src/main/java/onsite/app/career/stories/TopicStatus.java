@@ -1,6 +1,6 @@
 package onsite.app.career.stories;
 
-import onsite.app.platform.rounds.FeedbackLink;
+import onsite.app.platform.answers.FeedbackLink;
 import onsite.exercise.text.HumanFormat;
 
 /// How well the candidate's stories serve a topic, best first.

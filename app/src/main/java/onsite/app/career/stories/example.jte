@@ -1,5 +1,5 @@
 @param onsite.app.platform.web.PageLayout chrome
-@param onsite.app.platform.stories.StoryExampleView view
+@param onsite.app.platform.answers.StoryExampleView view
 @template.platform.web.layout(chrome = chrome, content = @`
 <div class="page sections">
   <header>
@@ -8,12 +8,12 @@
     <p class="lead">We invented this story, so don't borrow it. Both answers are about the same event.</p>
   </header>
   <div class="compared">
-    <div><h2>Told weakly</h2>@template.platform.stories.telling(pieces = view.weak())</div>
-    <div><h2>Told well</h2>@template.platform.stories.telling(pieces = view.strong())</div>
+    <div><h2>Told weakly</h2>@template.platform.answers.telling(pieces = view.weak())</div>
+    <div><h2>Told well</h2>@template.platform.answers.telling(pieces = view.strong())</div>
   </div>
   <section class="stack" aria-labelledby="differences">
     <h2 id="differences">What changed</h2>
-    @template.platform.stories.differences(story = view.story())
+    @template.platform.answers.differences(story = view.story())
   </section>
 </div>
 `)

@@ -18,7 +18,7 @@
   @template.platform.practice.clock(minutes = 2, primary = view.rate().next().isEmpty())
   @template.platform.answers.slot(chrome = chrome, subject = "story:" + view.id())
   <div class="folds">
-    @template.platform.web.fold(title = "Your story", content = @`@template.platform.stories.story(story = view.story())`)
+    @template.platform.html.fold(title = "Your story", content = @`@template.platform.answers.story(story = view.story())`)
     @template.platform.practice.points(title = "Follow-up questions", lines = view.followUps())
   </div>
   @template.platform.practice.rate(rate = view.rate())

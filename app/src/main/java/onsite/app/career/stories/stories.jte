@@ -1,7 +1,7 @@
 @import onsite.app.career.stories.TopicStatus
 @import onsite.app.platform.web.PageLayout
-@import onsite.app.platform.web.Icons
-@import onsite.app.platform.web.ExerciseThumbnail
+@import onsite.app.platform.html.Icons
+@import onsite.app.platform.html.ExerciseThumbnail
 @import onsite.exercise.text.HumanFormat
 @import onsite.app.career.stories.StoriesView
 @param PageLayout chrome
@@ -18,7 +18,7 @@
   @endif
   @if(view.next().isPresent())
   !{var next = view.next().get();}
-  @template.platform.web.panel(
+  @template.platform.html.panel(
       eyebrow = view.stories().isEmpty() ? "Start here" : "Up next",
       note = "15 min",
       title = next.name(),
@@ -30,13 +30,13 @@
   <section aria-labelledby="all">
     @if(view.stories().isEmpty())
     <div class="list-head"><h2 id="all">What a good story sounds like</h2></div>
-    @template.platform.stories.story(story = view.example())
+    @template.platform.answers.story(story = view.example())
     @else
     <div class="list-head"><h2 id="all">${HumanFormat.count(view.stories().size(), "story", "stories")}</h2><a href="/stories/new">Write another</a></div>
     <div class="folds">
       @for(var told : view.stories())
       !{var open = told.equals(view.open().get());}
-      @template.platform.web.fold(title = told.title(), note = told.note(), open = open, id = open ? "story" : null, content = @`<div class="inside">
+      @template.platform.html.fold(title = told.title(), note = told.note(), open = open, id = open ? "story" : null, content = @`<div class="inside">
         <p class="hint-line aloud">
           @if(!told.story().toFix().isEmpty())
           ${told.story().toFix()}.
@@ -46,8 +46,8 @@
           @endif
           ${told.story().aloud()}
         </p>
-        @template.platform.stories.story(story = told.story())
-        @if(told.words().isPresent())@template.platform.rounds.feedback(
+        @template.platform.answers.story(story = told.story())
+        @if(told.words().isPresent())@template.platform.answers.feedback(
             view = told.words().get(),
             id = "reading-" + told.id(),
             invitation = "This story has no feedback yet.")@endif
@@ -82,7 +82,7 @@
     @endif
     <div class="folds">
       @for(var group : view.groups())
-      @template.platform.web.fold(title = group.name(), note = group.covered(), content = @`<ul class="tasks">
+      @template.platform.html.fold(title = group.name(), note = group.covered(), content = @`<ul class="tasks">
         @for(var row : group.rows())
         !{boolean good = row.status() == TopicStatus.GOOD;}
         <li class="${good ? "done" : null}">

@@ -1,5 +1,5 @@
 @import onsite.app.platform.web.PageLayout
-@import onsite.app.platform.web.Icons
+@import onsite.app.platform.html.Icons
 @import onsite.app.career.stories.StoryEditorView
 @import onsite.career.story.StorySection
 @param PageLayout chrome
@@ -38,7 +38,7 @@
     <label for="numbers">More numbers <small>for follow-up questions</small></label>
     <textarea id="numbers" name="numbers" rows="2" aria-invalid="${view.error("numbers").isEmpty() ? null : "true"}" aria-describedby="numbers-error">${view.story().numbers()}</textarea>
     <p class="complaint" id="numbers-error">${view.error("numbers")}</p>
-    @template.platform.web.fold(
+    @template.platform.html.fold(
         title = "What can you use it for?",
         note = view.story().answers().isEmpty() ? "" : "Add more topics",
         open = view.story().answers().isEmpty(),
@@ -51,7 +51,7 @@
     </div>`)
     @for(String other : view.others())<input type="hidden" name="answers" value="${other}">@endfor
     @if(view.isOutdated())
-    @template.platform.web.outdated(address = "/stories?open=" + view.id())
+    @template.platform.html.outdated(address = "/stories?open=" + view.id())
     @endif
     @if(!view.isNew())<p class="hint-line">If you change the story or its topics, it loses its grade until you get feedback again.</p>@endif
     <div class="row"><button class="primary big">Save</button> <a class="button plain big" href="/stories${view.isNew() ? "" : "?open=" + view.id()}">Cancel</a></div>

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import onsite.app.platform.context.CliAdapter;
-import onsite.app.platform.terminal.BadInputException;
+import onsite.app.platform.text.BadInputException;
 import onsite.codebase.assisted.AssistedExercise;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;

@@ -2,7 +2,7 @@ package onsite.app.exercises.assisted;
 
 import java.util.ArrayList;
 import java.util.List;
-import onsite.app.platform.rounds.DebriefView;
+import onsite.app.platform.answers.DebriefView;
 import onsite.coach.session.ScoreRow;
 import onsite.codebase.assisted.AssistedExercise;
 import onsite.codebase.assisted.TestRun;

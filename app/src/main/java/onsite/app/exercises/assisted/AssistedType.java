@@ -9,15 +9,15 @@ import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.CliAdapter;
 import onsite.app.platform.lifecycle.ExerciseType;
 import onsite.app.platform.lifecycle.InterviewAdapter;
+import onsite.app.platform.lifecycle.SessionStore;
+import onsite.app.platform.lifecycle.SessionType;
 import onsite.app.platform.registry.ContentCheckTask.Found;
 import onsite.app.platform.registry.PracticeMenuPlacement;
-import onsite.app.platform.roundformats.ExerciseDraw;
-import onsite.app.platform.roundformats.Room;
-import onsite.app.platform.roundformats.RoundFormat;
-import onsite.app.platform.roundformats.RoundLength;
-import onsite.app.platform.rounds.RoundRule;
-import onsite.app.platform.session.SessionStore;
-import onsite.app.platform.session.SessionType;
+import onsite.app.platform.roundkinds.ExerciseDraw;
+import onsite.app.platform.roundkinds.Room;
+import onsite.app.platform.roundkinds.RoundKind;
+import onsite.app.platform.roundkinds.RoundLength;
+import onsite.app.platform.rounds.StandardMeasure;
 import onsite.app.platform.submissions.SharedProgramRunner;
 import onsite.catalog.Diagnostics;
 import onsite.catalog.snapshot.LoadedContent;
@@ -99,17 +99,17 @@ public final class AssistedType implements ExerciseType<AssistedExercise> {
     }
 
     @Override
-    public List<RoundFormat> formats() {
+    public List<RoundKind> roundKinds() {
         var room = new Room.OwnPage(
                 "Assisted coding",
                 "Repair a small backend, extend it, and make it scale. The assistant helps, and is sometimes wrong.",
                 "Open the code");
         return List.of(
-                RoundFormat.builder("assisted", names().kind(), RoundType.ASSISTED, RoundLength.ofExercise("60 min"))
+                RoundKind.builder("assisted", names().kind(), RoundType.ASSISTED, RoundLength.ofExercise("60 min"))
                         .menu(60, "Coding with an assistant")
                         .draw(new ExerciseDraw.InKnownLanguage())
                         .room(room)
-                        .rule(RoundRule.REPORTED)
+                        .measure(StandardMeasure.REPORTED)
                         .overMcp()
                         .build());
     }

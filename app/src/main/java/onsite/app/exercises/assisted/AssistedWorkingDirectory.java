@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import onsite.app.platform.store.SubmissionId;
-import onsite.app.platform.terminal.BadInputException;
+import onsite.app.platform.text.BadInputException;
 import onsite.codebase.assisted.AssistedExercise;
 import onsite.codebase.assisted.round.AssistedRound;
 import onsite.exercise.Slug;

@@ -2,11 +2,11 @@
 @import onsite.app.exercises.assisted.AssistedRoomView
 @import onsite.exercise.text.HumanFormat
 @import onsite.app.platform.web.PageLayout
-@import onsite.app.platform.web.Markdown
+@import onsite.app.platform.html.Markdown
 @param PageLayout chrome
 @param AssistedSessionType.Over view
 !{var debrief = view.debrief(); var repaired = debrief.repairedAfter(); boolean broken = !debrief.score().failures().isEmpty() && repaired.isEmpty();}
-@template.platform.rounds.debrief(chrome = chrome, view = view.shared(), parts = view.parts().orElse(null), moment = @`
+@template.platform.answers.debrief(chrome = chrome, view = view.shared(), parts = view.parts().orElse(null), moment = @`
   ${view.help()}
   @if(repaired.isPresent())
   <p class="lead" id="repaired">
@@ -38,17 +38,17 @@
   </table>
   @endif
 `, next = @`
-  @if(view.onward().isPresent())@template.platform.rounds.onward(address = view.onward().get())
-  @elseif(broken)@template.platform.web.panel(
+  @if(view.onward().isPresent())@template.platform.answers.onward(address = view.onward().get())
+  @elseif(broken)@template.platform.html.panel(
       eyebrow = "Up next",
       note = AssistedRoomView.REPAIR_MINUTES + " min",
       size = "small",
       title = "Repair what's left",
       text = "Make every test pass. You can see the hidden ones now.",
       actions = @`<form method="post" action="${view.address()}/repair"><button class="primary big">Open the code</button></form>`)
-  @elseif(view.next().isPresent())@template.platform.practice.next(next = view.next().get(), size = "small")@endif
+  @elseif(view.next().isPresent())@template.platform.registry.next(next = view.next().get(), size = "small")@endif
 `, more = @`
-  @if(!debrief.score().failures().isEmpty())@template.platform.rounds.fold(title = "Why the tests fail", content = @`
+  @if(!debrief.score().failures().isEmpty())@template.platform.answers.fold(title = "Why the tests fail", content = @`
     @for(var test : debrief.score().failures())<p><b>${test.name()}</b>: ${test.message()}</p>@endfor
     @if(broken && view.onward().isPresent())<form method="post" action="${view.address()}/repair"><button>Repair what's left</button></form>@endif`)@endif
   @if(!debrief.changes().isEmpty())

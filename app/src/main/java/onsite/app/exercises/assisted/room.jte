@@ -1,10 +1,10 @@
 @import onsite.app.exercises.assisted.AssistedRoomView
 @import onsite.app.platform.web.PageLayout
-@import onsite.app.platform.web.Icons
+@import onsite.app.platform.html.Icons
 @param PageLayout chrome
 @param AssistedRoomView view
 !{var round = view.round(); var exercise = view.exercise(); int stage = round.stage(); boolean asking = !view.isCoding() && !view.isRepair(); boolean last = stage == exercise.stages();}
-@template.platform.session.room(chrome = chrome, script = "assisted.js", title = exercise.about().name(), panel = view.panel(), stages = @`
+@template.platform.context.room(chrome = chrome, script = "assisted.js", title = exercise.about().name(), panel = view.panel(), stages = @`
   <ol class="road" aria-label="Stages">
     @if(view.isRepair())
     <li aria-current="step"><span>Repair</span><progress max="1" value="0" aria-label="Repair"></progress></li>

@@ -23,7 +23,7 @@
       <p class="notice warn">${about.language().label()} isn't installed on this computer, so Onsite can't run it. <a href="/setup">How to install it</a></p>
       @endif
     </div>
-    @template.platform.web.sketch(sketch = onsite.app.platform.web.ExerciseThumbnail.of(start.exercise()))
+    @template.platform.html.sketch(sketch = onsite.app.platform.html.ExerciseThumbnail.of(start.exercise()))
   </section>
   @if(!chrome.visitor().inGroup())
   <aside aria-labelledby="own">
@@ -43,6 +43,6 @@
       <li><b>Answer two questions about your own code.</b> Then see what each change broke or fixed.</li>
     </ul>
   </section>
-  @template.platform.session.past(start = start)
+  @template.platform.lifecycle.past(start = start)
 </div>
 `)

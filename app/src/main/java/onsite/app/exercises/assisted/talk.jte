@@ -1,5 +1,5 @@
 @import onsite.app.exercises.assisted.AssistedRoomView
-@import onsite.app.platform.web.Icons
+@import onsite.app.platform.html.Icons
 @param AssistedRoomView view
 <section class="talk" id="assistant" aria-label="Assistant">
   <div class="lines" id="lines" role="log" aria-label="Conversation" tabindex="0">

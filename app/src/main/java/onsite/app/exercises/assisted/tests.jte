@@ -1,5 +1,5 @@
 @import onsite.app.exercises.assisted.AssistedRoomView
-@import onsite.app.platform.web.Icons
+@import onsite.app.platform.html.Icons
 @import onsite.codebase.assisted.TestRun
 @param AssistedRoomView view
 <section class="tests" id="tests" aria-labelledby="tests-title">

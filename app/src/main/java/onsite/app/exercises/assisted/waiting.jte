@@ -3,7 +3,7 @@
 @param PageLayout chrome
 @param AssistedSessionType.Waiting view
 @template.platform.web.layout(chrome = chrome, script = "assisted.js", content = @`
-<div class="page narrow">@template.platform.web.panel(
+<div class="page narrow">@template.platform.html.panel(
     eyebrow = view.name(),
     title = "Replaying your changes",
     text = "Onsite runs the hidden tests after each change you made. This can take a minute.",

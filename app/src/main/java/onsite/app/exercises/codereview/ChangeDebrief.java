@@ -2,10 +2,10 @@ package onsite.app.exercises.codereview;
 
 import java.util.List;
 import java.util.Optional;
-import onsite.app.platform.context.DebriefParts;
-import onsite.app.platform.practice.Recommendation;
-import onsite.app.platform.rounds.DebriefView;
-import onsite.app.platform.web.Html;
+import onsite.app.platform.answers.DebriefParts;
+import onsite.app.platform.answers.DebriefView;
+import onsite.app.platform.html.Html;
+import onsite.app.platform.registry.Recommendation;
 import onsite.codebase.change.ChangeReview;
 import onsite.codebase.change.PullRequest;
 import onsite.codebase.diff.MultiFileDiff;

@@ -8,24 +8,24 @@ import java.util.Optional;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.Feature;
 import onsite.app.platform.context.UserContext;
-import onsite.app.platform.context.Workspace;
-import onsite.app.platform.refusal.Refusals;
+import onsite.app.platform.lifecycle.RetiredPages;
+import onsite.app.platform.lifecycle.SessionRunner;
 import onsite.app.platform.registry.ContentCheckTask;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.registry.ExercisesOfType;
 import onsite.app.platform.registry.LazyContent;
 import onsite.app.platform.registry.PracticeMenuPlacement;
-import onsite.app.platform.retired.RetiredPages;
-import onsite.app.platform.roundformats.ExerciseDraw;
-import onsite.app.platform.roundformats.Room;
-import onsite.app.platform.roundformats.RoundFormat;
-import onsite.app.platform.roundformats.RoundLength;
+import onsite.app.platform.roundkinds.ExerciseDraw;
+import onsite.app.platform.roundkinds.Room;
+import onsite.app.platform.roundkinds.RoundKind;
+import onsite.app.platform.roundkinds.RoundLength;
+import onsite.app.platform.roundkinds.Workspace;
 import onsite.app.platform.rounds.RoundExerciseState;
-import onsite.app.platform.rounds.RoundRule;
 import onsite.app.platform.rounds.RoundState;
-import onsite.app.platform.session.SessionRunner;
+import onsite.app.platform.rounds.StandardMeasure;
 import onsite.app.platform.store.Journal;
 import onsite.app.platform.submissions.SharedProgramRunner;
+import onsite.app.platform.text.Refusals;
 import onsite.app.platform.web.Routes;
 import onsite.catalog.snapshot.LoadedContent;
 import onsite.codebase.change.ChangeCatalog;
@@ -66,10 +66,10 @@ public final class CodeReviewFeature implements Feature {
     }
 
     @Override
-    public List<RoundFormat> formats() {
+    public List<RoundKind> roundKinds() {
         var room = new Room.OwnPage(
                 "Code review", "Read a colleague's code, and decide whether to merge it.", "Start the review");
-        return List.of(RoundFormat.builder(
+        return List.of(RoundKind.builder(
                         "reviews",
                         ExerciseRegistry.REVIEWS,
                         RoundType.CODE_REVIEW,
@@ -77,7 +77,7 @@ public final class CodeReviewFeature implements Feature {
                 .menu(50, "Code review")
                 .draw(new ExerciseDraw.Chosen(_ -> EXERCISE.id()))
                 .room(room)
-                .rule(RoundRule.REPORTED)
+                .measure(StandardMeasure.REPORTED)
                 .script(new CodeReviewScript())
                 .overMcp()
                 .build());

@@ -3,7 +3,7 @@ package onsite.app.exercises.codereview;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import onsite.app.platform.roundformats.InterviewScript;
+import onsite.app.platform.roundkinds.InterviewScript;
 import onsite.catalog.snapshot.LoadedContent;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.InterviewerNotes.Question;

@@ -1,8 +1,8 @@
 package onsite.app.exercises.codereview;
 
 import java.util.List;
-import onsite.app.platform.retired.RetiredPages;
-import onsite.app.platform.session.SessionStartView;
+import onsite.app.platform.lifecycle.RetiredPages;
+import onsite.app.platform.lifecycle.SessionStartView;
 import onsite.exercise.Language;
 
 /// The view model of the start page for code reviews.

@@ -1,17 +1,17 @@
 @import onsite.app.exercises.codereview.ChangeDebrief
-@import onsite.app.platform.web.Markdown
+@import onsite.app.platform.html.Markdown
 @param onsite.app.platform.web.PageLayout chrome
 @param ChangeDebrief view
-@template.platform.rounds.debrief(chrome = chrome, view = view.shared(), parts = view.parts().orElse(null), moment = @`${view.help()}`, next = @`
+@template.platform.answers.debrief(chrome = chrome, view = view.shared(), parts = view.parts().orElse(null), moment = @`${view.help()}`, next = @`
   @if(view.onward().isPresent())
-    @template.platform.rounds.onward(address = view.onward().get())
+    @template.platform.answers.onward(address = view.onward().get())
   @elseif(view.next().isPresent())
-    @template.platform.practice.next(next = view.next().get(), size = "small")
+    @template.platform.registry.next(next = view.next().get(), size = "small")
   @endif
 `, more = @`
   @for(var review : view.reviews())
     !{var change = review.change();}
-    @template.platform.rounds.fold(title = change.name(), content = @`
+    @template.platform.answers.fold(title = change.name(), content = @`
       @for(var fault : change.faults())
         <h3>${change.faults().size() == 1 ? "The fault" : "Fault " + (change.faults().indexOf(fault) + 1)}</h3>
         <div class="prose">${Markdown.render(fault.says())}</div>

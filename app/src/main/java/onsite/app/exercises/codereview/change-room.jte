@@ -1,13 +1,13 @@
 @import onsite.app.exercises.codereview.ChangeRoomView
 @import onsite.app.exercises.codereview.OpenForm
 @import onsite.app.platform.web.PageLayout
-@import onsite.app.platform.web.Icons
-@import onsite.app.platform.web.Markdown
+@import onsite.app.platform.html.Icons
+@import onsite.app.platform.html.Markdown
 @import onsite.codebase.change.ChangeRound
 @param PageLayout chrome
 @param ChangeRoomView view
 !{var round = view.round(); var review = view.review(); var change = review.change();}
-@template.platform.session.room(chrome = chrome, script = "reviewing.js", title = "Code review", panel = view.panel(), stages = @`
+@template.platform.context.room(chrome = chrome, script = "reviewing.js", title = "Code review", panel = view.panel(), stages = @`
   <ol class="road" aria-label="Pull requests">
     @for(int i = 0; i < round.reviews().size(); i++)
       !{var each = round.reviews().get(i); String label = !each.isSubmitted() ? (i + 1) + " of " + round.reviews().size() : each.blocking().isEmpty() ? "Approved" : "Sent back";}

@@ -1,4 +1,4 @@
-@import onsite.app.platform.web.Icons
+@import onsite.app.platform.html.Icons
 @param onsite.codebase.change.ChangeReview review
 @param onsite.codebase.change.ChangeEvent.Comment comment
 @param onsite.app.exercises.codereview.ChangeRoomView room

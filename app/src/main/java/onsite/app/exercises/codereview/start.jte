@@ -18,7 +18,7 @@
         @endfor
       </form>
     </div>
-    @template.platform.web.sketch(sketch = onsite.app.platform.web.ExerciseThumbnail.of(start.exercise()))
+    @template.platform.html.sketch(sketch = onsite.app.platform.html.ExerciseThumbnail.of(start.exercise()))
   </section>
   <section aria-labelledby="how">
     <div class="list-head"><h2 id="how">How it works</h2></div>
@@ -28,7 +28,7 @@
       <li><b>Back up each blocking comment</b> with an input or a fix. Or have a model or a friend check your words afterward.</li>
     </ul>
   </section>
-  @template.platform.session.past(start = start)
-  @template.platform.retired.past(links = view.retired())
+  @template.platform.lifecycle.past(start = start)
+  @template.platform.lifecycle.retired(links = view.retired())
 </div>
 `)

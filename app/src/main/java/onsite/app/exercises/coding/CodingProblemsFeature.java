@@ -12,21 +12,21 @@ import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.Feature;
 import onsite.app.platform.context.PracticeCode;
 import onsite.app.platform.editor.EditorRoutes;
-import onsite.app.platform.pasted.PastedProblem;
-import onsite.app.platform.pasted.PastedProblems;
+import onsite.app.platform.html.Tab;
 import onsite.app.platform.registry.ExercisesOfType;
 import onsite.app.platform.registry.LazyContent;
+import onsite.app.platform.registry.PastedProblem;
+import onsite.app.platform.registry.PastedProblems;
 import onsite.app.platform.registry.PracticeMenuPlacement;
-import onsite.app.platform.roundformats.ExerciseDraw;
-import onsite.app.platform.roundformats.RoundFormat;
-import onsite.app.platform.roundformats.RoundLength;
-import onsite.app.platform.rounds.RoundRule;
+import onsite.app.platform.roundkinds.ExerciseDraw;
+import onsite.app.platform.roundkinds.RoundKind;
+import onsite.app.platform.roundkinds.RoundLength;
+import onsite.app.platform.rounds.StandardMeasure;
 import onsite.app.platform.store.Journal;
 import onsite.app.platform.store.JournalEntry;
 import onsite.app.platform.store.SingleEntryCache;
 import onsite.app.platform.submissions.SharedProgramRunner;
 import onsite.app.platform.web.Routes;
-import onsite.app.platform.web.Tab;
 import onsite.catalog.ProblemCatalog;
 import onsite.catalog.TeaserReader;
 import onsite.catalog.guide.Roadmap;
@@ -119,11 +119,11 @@ public final class CodingProblemsFeature implements Feature {
     }
 
     @Override
-    public List<RoundFormat> formats() {
+    public List<RoundKind> roundKinds() {
         return List.of(
-                format(RoundType.CODING).menu(10, "Coding").overMcp().build(),
-                format(RoundType.DEBUGGING).build(),
-                RoundFormat.builder(
+                kind(RoundType.CODING).menu(10, "Coding").overMcp().build(),
+                kind(RoundType.DEBUGGING).build(),
+                RoundKind.builder(
                                 LoopPhase.ASSESSMENT.id(),
                                 ExerciseId.PROBLEM,
                                 RoundType.CODING,
@@ -132,14 +132,14 @@ public final class CodingProblemsFeature implements Feature {
                                         .minutes()))
                         .menu(15, LoopPhase.ASSESSMENT.label())
                         .draw(new ExerciseDraw.AsInLoop())
-                        .rule(RoundRule.TESTS)
+                        .measure(StandardMeasure.TESTS)
                         .build());
     }
 
-    private static RoundFormat.Builder format(RoundType type) {
-        return RoundFormat.builder(type.id(), ExerciseId.PROBLEM, type, RoundLength.fixed(45))
+    private static RoundKind.Builder kind(RoundType type) {
+        return RoundKind.builder(type.id(), ExerciseId.PROBLEM, type, RoundLength.fixed(45))
                 .draw(new ExerciseDraw.AsInLoop())
-                .rule(RoundRule.CODING)
+                .measure(StandardMeasure.CODING)
                 .script(new ProblemScript(type == RoundType.CODING ? Agenda.CODING : Agenda.DEBUGGING));
     }
 

@@ -7,7 +7,7 @@ import onsite.app.platform.command.CommandContext;
 import onsite.app.platform.command.ProblemFinder;
 import onsite.app.platform.context.CliAdapter;
 import onsite.app.platform.registry.ExerciseStage;
-import onsite.app.platform.terminal.BadInputException;
+import onsite.app.platform.text.BadInputException;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Slug;
 import onsite.exercise.text.HumanFormat;

@@ -11,12 +11,12 @@ import onsite.app.platform.editor.EditorRequest;
 import onsite.app.platform.editor.EditorView;
 import onsite.app.platform.editor.InterviewTabView;
 import onsite.app.platform.editor.StageHints;
-import onsite.app.platform.pasted.PastedProblems;
+import onsite.app.platform.html.Html;
+import onsite.app.platform.html.Markdown;
+import onsite.app.platform.registry.PastedProblems;
+import onsite.app.platform.report.ProblemStatement;
+import onsite.app.platform.report.SubmissionResultView;
 import onsite.app.platform.store.StoredSubmission;
-import onsite.app.platform.submissions.ProblemStatement;
-import onsite.app.platform.submissions.SubmissionResultView;
-import onsite.app.platform.web.Html;
-import onsite.app.platform.web.Markdown;
 import onsite.app.platform.web.SandboxStatus;
 import onsite.catalog.ProblemCatalog;
 import onsite.catalog.guide.CompanyTags;
@@ -90,7 +90,7 @@ final class ProblemEditorAdapter implements EditorAdapter<Problem> {
     public Html result(EditorRequest<Problem> request, StoredSubmission stored) {
         var view =
                 request.user().results().view(stored, request.user().problems().of(stored));
-        return new Html(request.app().templates().text("platform/submissions/result", Map.of("result", view)));
+        return new Html(request.app().templates().text("platform/report/result", Map.of("result", view)));
     }
 
     @Override

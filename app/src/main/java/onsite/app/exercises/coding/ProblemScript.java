@@ -2,9 +2,9 @@ package onsite.app.exercises.coding;
 
 import java.util.List;
 import java.util.Optional;
-import onsite.app.platform.roundformats.ClarifyingQuestions;
-import onsite.app.platform.roundformats.FailingInputQuestion;
-import onsite.app.platform.roundformats.InterviewScript;
+import onsite.app.platform.roundkinds.ClarifyingQuestions;
+import onsite.app.platform.roundkinds.FailingInputQuestion;
+import onsite.app.platform.roundkinds.InterviewScript;
 import onsite.catalog.snapshot.LoadedContent;
 import onsite.coach.mock.TargetComplexity;
 import onsite.exercise.Bound;

@@ -17,7 +17,7 @@ import onsite.app.platform.command.CommandContext;
 import onsite.app.platform.command.ProblemFinder;
 import onsite.app.platform.context.CliAdapter;
 import onsite.app.platform.submissions.LanguageLookup;
-import onsite.app.platform.terminal.BadInputException;
+import onsite.app.platform.text.BadInputException;
 import onsite.exercise.Language;
 import onsite.exercise.Problem;
 import onsite.runner.sandbox.ShellQuoting;

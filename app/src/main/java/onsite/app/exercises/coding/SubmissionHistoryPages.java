@@ -6,20 +6,20 @@ import io.javalin.http.HttpStatus;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import onsite.app.platform.attempts.PracticeEntryLog;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.editor.SubmissionView;
+import onsite.app.platform.html.Html;
+import onsite.app.platform.html.Page;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.registry.ExerciseStage;
 import onsite.app.platform.registry.ExercisesOfType;
+import onsite.app.platform.registry.PracticeEntryLog;
+import onsite.app.platform.report.SubmissionHistoryView;
+import onsite.app.platform.report.SubmissionResultView;
 import onsite.app.platform.store.StoredSubmission;
 import onsite.app.platform.store.SubmissionId;
-import onsite.app.platform.submissions.SubmissionHistoryView;
-import onsite.app.platform.submissions.SubmissionResultView;
 import onsite.app.platform.web.FormParams;
-import onsite.app.platform.web.Html;
-import onsite.app.platform.web.Page;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.app.platform.web.Routes;
 import onsite.exercise.ExerciseId;
@@ -86,11 +86,7 @@ public record SubmissionHistoryPages(AppContext app) implements Routes {
             Map<String, Object> result = Map.of("result", view(user, stored));
             String editor = ExerciseRegistry.address(stored.submission().exercise());
             SubmissionView.show(
-                    app,
-                    context,
-                    stored,
-                    editor,
-                    new Html(app.templates().text("platform/submissions/result", result)));
+                    app, context, stored, editor, new Html(app.templates().text("platform/report/result", result)));
         }
     }
 
@@ -98,7 +94,7 @@ public record SubmissionHistoryPages(AppContext app) implements Routes {
     private void result(UserContext user, Context context) {
         StoredSubmission stored = user.lookup().submission(context);
         if (!redirected(user, context, stored)) {
-            app.templates().render(context, "platform/submissions/result", Map.of("result", view(user, stored)));
+            app.templates().render(context, "platform/report/result", Map.of("result", view(user, stored)));
         }
     }
 

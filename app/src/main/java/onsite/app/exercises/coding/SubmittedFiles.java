@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import onsite.app.platform.command.SourceFile;
 import onsite.app.platform.context.CliAdapter;
 import onsite.app.platform.submissions.LanguageLookup;
-import onsite.app.platform.terminal.BadInputException;
+import onsite.app.platform.text.BadInputException;
 import onsite.app.platform.text.TextFileDecoder;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;

@@ -1,5 +1,5 @@
 @import onsite.app.exercises.coding.ProblemView
-@import onsite.app.platform.web.Icons
+@import onsite.app.platform.html.Icons
 @param ProblemView view
 <form class="stack" id="input-form">
   <label for="input">Write your input like the examples, or paste it from another site. You can enter several.</label>

@@ -1,7 +1,7 @@
 @import onsite.app.platform.registry.TopicNames
 @import onsite.app.exercises.coding.ProblemView
 @param ProblemView view
-@template.platform.submissions.blocks(statement = view.statement(), usable = true)
+@template.platform.report.statement(statement = view.statement(), usable = true)
 @if(view.known().isPresent() || !view.problem().similarTo().isEmpty())
 <p class="hint-line" id="similar">
   @if(view.known().isPresent())
@@ -21,13 +21,13 @@
 </div>
 <p class="hint-line">You pasted this question, so it counts as practice, but never toward readiness.</p>
 @endif
-@template.platform.submissions.offer(problems = view.followUps())
+@template.platform.report.offer(problems = view.followUps())
 <div class="folds">
-  @template.platform.web.fold(
+  @template.platform.html.fold(
       title = "Limits",
       content = @`<dl class="inside facts-list">@for(var limit : view.limits())<dt>${limit.name()}</dt><dd>${limit.value()}</dd>@endfor</dl>`)
   @if(view.testsBy().isEmpty())
-@template.platform.web.fold(title = view.companies().isEmpty() ? "Topics" : "Topics and companies", id = "related", content = @`
+@template.platform.html.fold(title = view.companies().isEmpty() ? "Topics" : "Topics and companies", id = "related", content = @`
   <dl class="inside facts-list">
     <dt>Uses</dt><dd>@for(var topic : view.topics())${topic.equals(view.topics().getFirst()) ? "" : ", "}<a href="/problems?topic=${topic}">${TopicNames.of(topic)}</a>@endfor</dd>
     @if(!view.companies().isEmpty())

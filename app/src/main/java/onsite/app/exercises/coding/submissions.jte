@@ -1,5 +1,5 @@
 @import onsite.app.platform.web.PageLayout
-@import onsite.app.platform.submissions.SubmissionHistoryView
+@import onsite.app.platform.report.SubmissionHistoryView
 @param PageLayout chrome
 @param SubmissionHistoryView view
 @template.platform.web.layout(chrome = chrome, content = @`
@@ -14,20 +14,20 @@
   @endif
   <h1>${view.exercise().map(each -> each.name()).orElse("Submissions")}</h1>
   @if(view.rows().isEmpty())
-  @template.platform.web.empty(
+  @template.platform.html.empty(
       title = "Submit your first solution",
       text = "Onsite keeps the code and the verdict, so you can compare your attempts later.",
       action = view.exercise().isPresent() ? "Open the exercise" : "Choose an exercise",
       address = view.exercise().map(each -> each.address()).orElse("/practice"))
   @else
   <div class="sections">
-    @if(view.exercise().isPresent())@template.platform.submissions.history(rows = view.rows(), named = false)@else
+    @if(view.exercise().isPresent())@template.platform.report.history(rows = view.rows(), named = false)@else
     @for(var day : view.days().entrySet())
-    <section><h2 class="list-head">${day.getKey()}</h2>@template.platform.submissions.history(rows = day.getValue(), named = true)</section>
+    <section><h2 class="list-head">${day.getKey()}</h2>@template.platform.report.history(rows = day.getValue(), named = true)</section>
     @endfor
     @endif
   </div>
-  @template.platform.web.pager(links = view.pages(), name = "Submissions")
+  @template.platform.html.pager(links = view.pages(), name = "Submissions")
   @endif
 </div>
 `)

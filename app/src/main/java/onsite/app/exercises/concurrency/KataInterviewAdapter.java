@@ -3,7 +3,7 @@ package onsite.app.exercises.concurrency;
 import java.util.List;
 import java.util.Optional;
 import onsite.app.platform.lifecycle.InterviewAdapter;
-import onsite.app.platform.roundformats.EvidenceQuestion;
+import onsite.app.platform.roundkinds.EvidenceQuestion;
 import onsite.concurrency.Kata;
 import onsite.exercise.Judgement;
 import onsite.interviewer.Agenda;

@@ -3,7 +3,7 @@ package onsite.app.exercises.concurrency;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import onsite.app.platform.web.StatementSection;
+import onsite.app.platform.html.StatementSection;
 import onsite.concurrency.Kata;
 
 /// The parts of a kata's `statement.md`.

@@ -12,8 +12,8 @@ import onsite.app.platform.lifecycle.InterviewAdapter;
 import onsite.app.platform.registry.ContentCheckTask.Found;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.registry.PracticeMenuPlacement;
-import onsite.app.platform.roundformats.RoundFormat;
-import onsite.app.platform.roundformats.RoundLength;
+import onsite.app.platform.roundkinds.RoundKind;
+import onsite.app.platform.roundkinds.RoundLength;
 import onsite.app.platform.submissions.SharedProgramRunner;
 import onsite.catalog.snapshot.LoadedContent;
 import onsite.concurrency.Kata;
@@ -123,8 +123,8 @@ public final class KataType implements ExerciseType<Kata> {
     }
 
     @Override
-    public List<RoundFormat> formats() {
-        return List.of(RoundFormat.builder("threads", names().kind(), RoundType.DOMAIN, RoundLength.fixed(30))
+    public List<RoundKind> roundKinds() {
+        return List.of(RoundKind.builder("threads", names().kind(), RoundType.DOMAIN, RoundLength.fixed(30))
                 .menu(100, "Threads")
                 .overMcp()
                 .build());

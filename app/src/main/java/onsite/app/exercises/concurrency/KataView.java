@@ -2,8 +2,8 @@ package onsite.app.exercises.concurrency;
 
 import java.util.List;
 import java.util.Optional;
-import onsite.app.platform.lessons.Lesson;
-import onsite.app.platform.web.StatementSection;
+import onsite.app.platform.html.StatementSection;
+import onsite.app.platform.registry.Lesson;
 import onsite.concurrency.Kata;
 
 /// The view model of a kata in the editor, in one language.

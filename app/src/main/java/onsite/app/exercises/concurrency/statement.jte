@@ -1,6 +1,6 @@
 @import onsite.app.exercises.concurrency.KataView
 @param KataView view
-@template.platform.web.passages(passages = view.statement())
+@template.platform.html.passages(passages = view.statement())
 @if(view.lesson().isPresent())
 <p class="hint-line" id="kata-lesson">For the basics of threads and locks, read <a href="${view.lesson().get().address()}">${view.lesson().get().title()}</a>.</p>
 @endif

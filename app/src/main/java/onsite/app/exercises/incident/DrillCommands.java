@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import onsite.app.platform.command.CommandContext;
 import onsite.app.platform.command.LocalServerClient;
 import onsite.app.platform.command.RunningServerInfo;
-import onsite.app.platform.terminal.BadInputException;
+import onsite.app.platform.text.BadInputException;
 import onsite.app.platform.text.RecordJson;
 import onsite.app.platform.web.JsonResponses;
 import onsite.catalog.text.ErrorText;

@@ -8,16 +8,16 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
-import onsite.app.platform.context.Workspace;
 import onsite.app.platform.lifecycle.ExerciseType;
 import onsite.app.platform.lifecycle.InterviewAdapter;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.registry.PracticeMenuPlacement;
-import onsite.app.platform.roundformats.Room;
-import onsite.app.platform.roundformats.RoundFormat;
-import onsite.app.platform.roundformats.RoundLength;
+import onsite.app.platform.roundkinds.Room;
+import onsite.app.platform.roundkinds.RoundKind;
+import onsite.app.platform.roundkinds.RoundLength;
+import onsite.app.platform.roundkinds.Workspace;
 import onsite.app.platform.rounds.RoundExerciseState;
-import onsite.app.platform.rounds.RoundRule;
+import onsite.app.platform.rounds.StandardMeasure;
 import onsite.app.platform.submissions.SharedProgramRunner;
 import onsite.catalog.interview.Bar;
 import onsite.catalog.snapshot.LoadedContent;
@@ -83,17 +83,17 @@ public final class DrillType implements ExerciseType<Drill> {
     }
 
     @Override
-    public List<RoundFormat> formats() {
+    public List<RoundKind> roundKinds() {
         var room = new Room.OwnPage(
                 "Incident",
                 "You're on call for a shop that really runs. Once it's up, you can't pause.",
                 "Take the pager");
         var length = new RoundLength("20–35 min", drill -> drill.minutes() + MINUTES_FOR_TALKING);
-        return List.of(RoundFormat.builder("incident", names().kind(), RoundType.DOMAIN, length)
+        return List.of(RoundKind.builder("incident", names().kind(), RoundType.DOMAIN, length)
                 .menu(120, "Incident")
                 .bar(Bar.INCIDENT)
                 .room(room)
-                .rule(RoundRule.REPORTED)
+                .measure(StandardMeasure.REPORTED)
                 .build());
     }
 

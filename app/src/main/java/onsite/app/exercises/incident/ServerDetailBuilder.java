@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
-import onsite.app.platform.web.Tab;
+import onsite.app.platform.html.Tab;
 import onsite.exercise.text.HumanFormat;
 import onsite.incident.drill.ShopService;
 import onsite.incident.live.Gauge;

@@ -2,7 +2,7 @@ package onsite.app.exercises.incident;
 
 import java.util.List;
 import java.util.Optional;
-import onsite.app.platform.web.Tab;
+import onsite.app.platform.html.Tab;
 import onsite.incident.drill.DiffLine;
 import onsite.incident.drill.Evidence;
 

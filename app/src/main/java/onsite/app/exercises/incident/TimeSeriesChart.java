@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
-import onsite.app.platform.web.PlotArea;
+import onsite.app.platform.html.PlotArea;
 
 /// A time series chart over the shift, rendered by `chart.jte`. It stretches to any width, so that all charts on a page
 /// line up.

@@ -1,11 +1,11 @@
 @import onsite.app.exercises.incident.ConsoleView
 @import onsite.app.platform.web.PageLayout
-@import onsite.app.platform.web.Icons
+@import onsite.app.platform.html.Icons
 @import onsite.incident.shift.DebriefPhrases
 @param PageLayout chrome
 @param ConsoleView view
 !{var shift = view.shift(); String address = view.address(); int step = view.step(); var messages = view.messages();}
-@template.platform.session.room(chrome = chrome, script = "incident.js", title = shift.drill().name(), panel = view.round(), hasOwnEnding = true, stages = @`
+@template.platform.context.room(chrome = chrome, script = "incident.js", title = shift.drill().name(), panel = view.round(), hasOwnEnding = true, stages = @`
   <ol class="road" id="road" aria-label="Steps" data-fresh>
     @for(int i = 0; i < ConsoleView.STEPS.size(); i++)
     <li class="${i < step ? "done" : null}" aria-current="${i == step && shift.paged().isPresent() ? "step" : null}">
@@ -23,7 +23,7 @@
 <div class="panes" id="incident" data-address="${address}" data-layout="${shift.isReady() ? "running" : "starting"}">
   <section class="watch" aria-label="Signals">
     @if(!shift.isReady())
-    <div class="page narrow">@template.platform.web.empty(
+    <div class="page narrow">@template.platform.html.empty(
         title = "The shop is starting",
         text = "That takes a few seconds. Meanwhile, read what your colleague wrote.")</div>
     @else

@@ -18,8 +18,8 @@
     <p class="notice last" id="rating">${debrief.rating()}</p>
   </section>
   <aside class="stack wide long" aria-label="What's next">
-    @if(view.onward().isPresent())@template.platform.rounds.onward(address = view.onward().get())
-    @elseif(debrief.next().isPresent())@template.platform.practice.next(next = debrief.next().get(), size = "small")@endif
+    @if(view.onward().isPresent())@template.platform.answers.onward(address = view.onward().get())
+    @elseif(debrief.next().isPresent())@template.platform.registry.next(next = debrief.next().get(), size = "small")@endif
     @if(!debrief.figures().isEmpty())<dl class="numbers">@for(var figure : debrief.figures())<div><dt>${figure.label()}</dt><dd>${figure.value()}</dd></div>@endfor</dl>@endif
     <ul class="shortcuts"><li><a href="${debrief.start()}">Do it again</a></li></ul>
   </aside>

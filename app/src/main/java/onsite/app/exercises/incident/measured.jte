@@ -11,7 +11,7 @@
     <div class="prose">@for(String sentence : assessment.sentences())<p>${sentence}</p>@endfor</div>
   </section>
   <aside class="stack wide" aria-label="What's next">
-    @if(view.next().isPresent())@template.platform.practice.next(next = view.next().get(), size = "small")@endif
+    @if(view.next().isPresent())@template.platform.registry.next(next = view.next().get(), size = "small")@endif
     <ul class="shortcuts"><li><a href="${view.start()}">Do it again</a></li></ul>
   </aside>
   @if(!simulated.isEmpty())

@@ -1,4 +1,4 @@
-@import onsite.app.platform.web.Icons
+@import onsite.app.platform.html.Icons
 @param onsite.app.platform.web.PageLayout chrome
 @param onsite.app.exercises.incident.ShiftDebrief view
 !{var evaluation = view.evaluation(); var drill = view.drill();}
@@ -39,9 +39,9 @@
   @if(view.words().isPresent())
   !{var words = view.words().get();}
   <div class="list-head"><h2>What you wrote: ${words.result().isEmpty() ? "not graded yet" : words.result()}</h2></div>
-  @template.platform.rounds.feedback(view = words, invitation = "What you wrote has no feedback yet. Its grade won't change your rating.")
+  @template.platform.answers.feedback(view = words, invitation = "What you wrote has no feedback yet. Its grade won't change your rating.")
   @endif
-  <div class="folds">@template.platform.rounds.fold(
+  <div class="folds">@template.platform.answers.fold(
       title = "What an interviewer would ask next",
       content = @`@for(var each : drill.followUps())<h3>${each.asks()}</h3><ul class="plain-list">@for(String line : each.touches())<li>${line}</li>@endfor</ul>@endfor`)</div>
 </section>

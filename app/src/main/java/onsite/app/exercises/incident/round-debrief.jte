@@ -1,13 +1,13 @@
 @import onsite.app.exercises.incident.ShiftDebrief
-@import onsite.app.platform.rounds.DebriefView
+@import onsite.app.platform.answers.DebriefView
 @import onsite.app.platform.web.PageLayout
 @param PageLayout chrome
 @param ShiftDebrief.Page view
 !{var debrief = view.debrief(); var shift = debrief.shift(); boolean knew = debrief.evaluation().knew().isPresent();}
 !{var links = java.util.List.of(new DebriefView.Link("Practice this drill", debrief.start(), ""));}
-@template.platform.rounds.debrief(chrome = chrome, view = DebriefView.of(debrief.drill().name() + ", mock round", links), parts = view.round().orElseThrow(), next = @`
-  @if(view.onward().isPresent())@template.platform.rounds.onward(address = view.onward().get())
-  @elseif(debrief.next().isPresent())@template.platform.practice.next(next = debrief.next().get(), size = "small")@endif
+@template.platform.answers.debrief(chrome = chrome, view = DebriefView.of(debrief.drill().name() + ", mock round", links), parts = view.round().orElseThrow(), next = @`
+  @if(view.onward().isPresent())@template.platform.answers.onward(address = view.onward().get())
+  @elseif(debrief.next().isPresent())@template.platform.registry.next(next = debrief.next().get(), size = "small")@endif
 `, moment = @`
   <section class="shift ${knew ? "knew" : ""}" aria-labelledby="steps">
     <div class="list-head"><h2 id="steps">What happened</h2></div>

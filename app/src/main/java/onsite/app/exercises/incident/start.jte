@@ -1,7 +1,7 @@
 @import onsite.app.exercises.incident.DrillPages.DrillStartView
 @import onsite.app.platform.registry.ExerciseRegistry
 @import onsite.app.platform.web.PageLayout
-@import onsite.app.platform.web.ExerciseThumbnail
+@import onsite.app.platform.html.ExerciseThumbnail
 @param PageLayout chrome
 @param DrillStartView view
 !{var exercise = view.exercise(); boolean drill = exercise.id().is(ExerciseRegistry.DRILL);}
@@ -26,7 +26,7 @@
             : "Go to that shop"}</a>@else<button class="primary big">Start</button>@endif
       </form>
     </div>
-    @template.platform.web.sketch(sketch = ExerciseThumbnail.of(exercise))
+    @template.platform.html.sketch(sketch = ExerciseThumbnail.of(exercise))
   </section>
   <section aria-labelledby="how">
     <div class="list-head"><h2 id="how">How it works</h2></div>
@@ -59,6 +59,6 @@
     </ul>
   </aside>
   @endif
-  @template.platform.retired.past(links = view.retired())
+  @template.platform.lifecycle.retired(links = view.retired())
 </div>
 `)

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import onsite.app.platform.lifecycle.InterviewAdapter;
-import onsite.app.platform.roundformats.EvidenceQuestion;
+import onsite.app.platform.roundkinds.EvidenceQuestion;
 import onsite.app.platform.text.DisplaySanitizer;
 import onsite.exercise.Judgement;
 import onsite.integration.IntegrationEvidence;

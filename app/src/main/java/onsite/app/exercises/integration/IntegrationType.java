@@ -11,10 +11,10 @@ import onsite.app.platform.lifecycle.ExerciseType;
 import onsite.app.platform.lifecycle.InterviewAdapter;
 import onsite.app.platform.registry.ContentCheckTask.Found;
 import onsite.app.platform.registry.PracticeMenuPlacement;
-import onsite.app.platform.roundformats.ExerciseDraw;
-import onsite.app.platform.roundformats.RoundFormat;
-import onsite.app.platform.roundformats.RoundLength;
-import onsite.app.platform.rounds.RoundRule;
+import onsite.app.platform.roundkinds.ExerciseDraw;
+import onsite.app.platform.roundkinds.RoundKind;
+import onsite.app.platform.roundkinds.RoundLength;
+import onsite.app.platform.rounds.StandardMeasure;
 import onsite.app.platform.submissions.SharedProgramRunner;
 import onsite.catalog.Diagnostics;
 import onsite.catalog.snapshot.LoadedContent;
@@ -110,12 +110,12 @@ public final class IntegrationType implements ExerciseType<IntegrationExercise> 
     }
 
     @Override
-    public List<RoundFormat> formats() {
-        return List.of(RoundFormat.builder(
+    public List<RoundKind> roundKinds() {
+        return List.of(RoundKind.builder(
                         "integration", names().kind(), RoundType.INTEGRATION, RoundLength.ofExercise("60 min"))
                 .menu(30, "API integration")
                 .draw(new ExerciseDraw.ForRoundType())
-                .rule(RoundRule.STAGES)
+                .measure(StandardMeasure.STAGES)
                 .overMcp()
                 .build());
     }

@@ -1,2 +1,2 @@
 @param onsite.integration.IntegrationExercise view
-<div class="prose">${onsite.app.platform.web.Markdown.render(view.api().replaceAll("(?m)^#", "##"))}</div>
+<div class="prose">${onsite.app.platform.html.Markdown.render(view.api().replaceAll("(?m)^#", "##"))}</div>

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import onsite.app.platform.command.CommandContext;
-import onsite.app.platform.terminal.BadInputException;
+import onsite.app.platform.text.BadInputException;
 import onsite.app.platform.web.JsonResponses;
 import onsite.exercise.text.HumanFormat;
 import onsite.labs.Lab;

@@ -4,7 +4,7 @@ import java.util.OptionalInt;
 import java.util.function.UnaryOperator;
 import onsite.app.platform.report.ReportBlock;
 import onsite.app.platform.report.TerminalWriter;
-import onsite.app.platform.terminal.TerminalColors;
+import onsite.app.platform.text.TerminalColors;
 import onsite.app.platform.text.TextLayout;
 import onsite.labs.world.Replay;
 import org.jspecify.annotations.Nullable;

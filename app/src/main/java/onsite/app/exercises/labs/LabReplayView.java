@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import onsite.app.exercises.labs.NarrativeLine.Change;
+import onsite.app.platform.html.Html;
 import onsite.app.platform.text.DisplaySanitizer;
-import onsite.app.platform.web.Html;
 
 /// The view model of a lab story: `story.jte` renders it, and `story.js` lets the reader step through it.
 ///

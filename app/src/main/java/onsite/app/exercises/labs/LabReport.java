@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import onsite.app.platform.report.Report;
 import onsite.app.platform.report.ReportBlock;
-import onsite.app.platform.submissions.VerdictBadge;
+import onsite.app.platform.report.VerdictBadge;
 import onsite.app.platform.text.DisplaySanitizer;
 import onsite.exercise.Judgement;
 import onsite.exercise.TestScope;

@@ -16,9 +16,9 @@ import onsite.app.platform.lifecycle.InterviewAdapter;
 import onsite.app.platform.registry.ContentCheckTask.Found;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.registry.PracticeMenuPlacement;
-import onsite.app.platform.roundformats.ExerciseDraw;
-import onsite.app.platform.roundformats.RoundFormat;
-import onsite.app.platform.roundformats.RoundLength;
+import onsite.app.platform.roundkinds.ExerciseDraw;
+import onsite.app.platform.roundkinds.RoundKind;
+import onsite.app.platform.roundkinds.RoundLength;
 import onsite.app.platform.submissions.SharedProgramRunner;
 import onsite.app.platform.web.Routes;
 import onsite.catalog.snapshot.LoadedContent;
@@ -122,9 +122,9 @@ public final class LabType implements ExerciseType<Lab> {
     }
 
     @Override
-    public List<RoundFormat> formats() {
+    public List<RoundKind> roundKinds() {
         int minutesMax = 75;
-        return List.of(RoundFormat.builder(
+        return List.of(RoundKind.builder(
                         "lab", names().kind(), RoundType.DOMAIN, RoundLength.ofExercise("up to " + minutesMax + " min"))
                 .menu(110, "Distributed systems")
                 .draw(new ExerciseDraw.OfKind(lab -> lab.minutes() <= minutesMax))

@@ -1,7 +1,7 @@
 package onsite.app.exercises.labs;
 
 import java.util.List;
-import onsite.app.platform.terminal.BadInputException;
+import onsite.app.platform.text.BadInputException;
 import picocli.CommandLine.Option;
 
 /// The options of `maelstrom test` that `lab run` lacks. They're parsed only to say what to do instead.

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Stream;
-import onsite.app.platform.terminal.BadInputException;
+import onsite.app.platform.text.BadInputException;
 import onsite.labs.maelstrom.ConsistencyModel;
 import onsite.labs.maelstrom.RunSettings;
 import onsite.labs.maelstrom.Topology;

@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.app.platform.context.UserContext;
+import onsite.app.platform.html.ExerciseThumbnail;
 import onsite.app.platform.practice.PracticeSnapshot;
-import onsite.app.platform.practice.Recommendation;
 import onsite.app.platform.registry.ExerciseRegistry;
-import onsite.app.platform.web.ExerciseThumbnail;
+import onsite.app.platform.registry.Recommendation;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.ExerciseInfo;
 

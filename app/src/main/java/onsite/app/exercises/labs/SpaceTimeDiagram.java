@@ -10,8 +10,8 @@ import java.util.stream.Collectors;
 import onsite.app.exercises.labs.NarrativeBuilder.Span;
 import onsite.app.exercises.labs.NarrativeLine.Mark;
 import onsite.app.exercises.labs.ReplayNarrative.Arrow;
+import onsite.app.platform.html.Html;
 import onsite.app.platform.text.DisplaySanitizer;
-import onsite.app.platform.web.Html;
 
 /// Renders a story as an SVG space-time diagram: one lane per server, with time running down.
 ///

@@ -1,5 +1,5 @@
 @import onsite.app.exercises.labs.LabView
-@import onsite.app.platform.web.Icons
+@import onsite.app.platform.html.Icons
 @param LabView view
 !{var request = view.request(); var editorial = view.editorial();}
 <h2>Our solution for stage ${request.stage()}</h2>

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import onsite.app.platform.lifecycle.InterviewAdapter;
-import onsite.app.platform.roundformats.FailingInputQuestion;
+import onsite.app.platform.roundkinds.FailingInputQuestion;
 import onsite.catalog.LevelTask;
 import onsite.exercise.InterviewerNotes.Question;
 import onsite.exercise.Judgement;

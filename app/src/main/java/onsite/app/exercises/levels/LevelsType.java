@@ -8,15 +8,15 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.app.platform.context.CliAdapter;
 import onsite.app.platform.editor.EditorAdapter;
-import onsite.app.platform.editorial.Editorial;
+import onsite.app.platform.editor.Editorial;
 import onsite.app.platform.lifecycle.ExerciseType;
 import onsite.app.platform.lifecycle.InterviewAdapter;
 import onsite.app.platform.registry.ContentCheckTask.Found;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.registry.PracticeMenuPlacement;
-import onsite.app.platform.roundformats.RoundFormat;
-import onsite.app.platform.roundformats.RoundLength;
-import onsite.app.platform.rounds.RoundRule;
+import onsite.app.platform.roundkinds.RoundKind;
+import onsite.app.platform.roundkinds.RoundLength;
+import onsite.app.platform.rounds.StandardMeasure;
 import onsite.app.platform.submissions.SharedProgramRunner;
 import onsite.catalog.Diagnostics;
 import onsite.catalog.LevelTask;
@@ -117,10 +117,10 @@ public final class LevelsType implements ExerciseType<LevelTask> {
     }
 
     @Override
-    public List<RoundFormat> formats() {
-        return List.of(RoundFormat.builder("levels", names().kind(), RoundType.LEVELS, RoundLength.ofExercise("90 min"))
+    public List<RoundKind> roundKinds() {
+        return List.of(RoundKind.builder("levels", names().kind(), RoundType.LEVELS, RoundLength.ofExercise("90 min"))
                 .menu(20, "Coding in levels")
-                .rule(RoundRule.STAGES)
+                .measure(StandardMeasure.STAGES)
                 .overMcp()
                 .build());
     }

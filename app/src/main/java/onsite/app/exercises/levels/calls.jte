@@ -1,5 +1,5 @@
 @import onsite.app.exercises.levels.FailingCalls
-@import onsite.app.platform.web.Icons
+@import onsite.app.platform.html.Icons
 @param FailingCalls view
 <section id="failing-calls" class="${view.before().size() > 3 ? "tall" : null}">
   <h2>${view.title()}</h2>
@@ -11,8 +11,8 @@
       @if(view.wrong().isPresent())
       !{var wrong = view.wrong().get();}
       <p id="wrong-call"><code>${wrong.call()}</code> <span class="v-wa">is wrong</span></p>
-      <div><h3>Expected</h3><pre class="value" tabindex="0" role="group" aria-label="Expected">@template.platform.web.marked(value = wrong.results().expected(), side = "expected")</pre></div>
-      <div><h3>Yours</h3><pre class="value" tabindex="0" role="group" aria-label="Yours">@template.platform.web.marked(value = wrong.results().actual(), side = "actual")</pre></div>
+      <div><h3>Expected</h3><pre class="value" tabindex="0" role="group" aria-label="Expected">@template.platform.html.marked(value = wrong.results().expected(), side = "expected")</pre></div>
+      <div><h3>Yours</h3><pre class="value" tabindex="0" role="group" aria-label="Yours">@template.platform.html.marked(value = wrong.results().actual(), side = "actual")</pre></div>
       @endif
       @if(!view.message().isEmpty())
       <p class="say">

@@ -1,4 +1,4 @@
-@import onsite.app.platform.web.Icons
+@import onsite.app.platform.html.Icons
 @import onsite.catalog.InputNotation
 @param onsite.app.platform.editor.EditorRequest<onsite.catalog.LevelTask> view
 !{var problem = view.exercise().level(view.stage()).problem();}

@@ -1,3 +1,3 @@
-@import onsite.app.platform.editorial.Editorial
+@import onsite.app.platform.editor.Editorial
 @param onsite.app.platform.editor.EditorRequest<onsite.catalog.LevelTask> view
-@template.platform.editorial.lesson(editorial = Editorial.readable(view.exercise().whole()), language = view.language().id())
+@template.platform.editor.lesson(editorial = Editorial.readable(view.exercise().whole()), language = view.language().id())

@@ -12,7 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import onsite.app.platform.command.InputFile;
-import onsite.app.platform.terminal.BadInputException;
+import onsite.app.platform.text.BadInputException;
 import onsite.app.platform.text.SizeLimit;
 import onsite.app.platform.text.TextFileDecoder;
 import onsite.linearizability.History;

@@ -3,7 +3,7 @@ package onsite.app.exercises.linearizability;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
-import onsite.app.platform.terminal.Terminal;
+import onsite.app.platform.text.Terminal;
 import onsite.app.platform.text.TextLayout;
 import onsite.linearizability.Operation;
 import onsite.linearizability.SequentialModel;

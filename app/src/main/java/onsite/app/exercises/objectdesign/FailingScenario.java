@@ -6,10 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import onsite.app.platform.html.HighlightedDiff;
 import onsite.app.platform.report.ReportBlock;
 import onsite.app.platform.report.TerminalWriter;
 import onsite.app.platform.text.Json;
-import onsite.app.platform.web.HighlightedDiff;
 import onsite.exercise.Judgement.Failure;
 import onsite.exercise.Verdict;
 

@@ -6,7 +6,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import onsite.app.platform.context.StagedCliAdapter;
 import onsite.app.platform.registry.ExerciseRegistry;
-import onsite.app.platform.terminal.BadInputException;
+import onsite.app.platform.text.BadInputException;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
 import onsite.objectdesign.DesignStage;

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import onsite.app.platform.lifecycle.InterviewAdapter;
 import onsite.app.platform.report.ReportBlock;
-import onsite.app.platform.roundformats.EvidenceQuestion;
+import onsite.app.platform.roundkinds.EvidenceQuestion;
 import onsite.exercise.InterviewerNotes.Question;
 import onsite.exercise.Judgement;
 import onsite.exercise.Language;

@@ -16,9 +16,9 @@ import onsite.app.platform.registry.ContentCheckTask.Found;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.registry.ExerciseStage;
 import onsite.app.platform.registry.PracticeMenuPlacement;
-import onsite.app.platform.roundformats.ExerciseDraw;
-import onsite.app.platform.roundformats.RoundFormat;
-import onsite.app.platform.roundformats.RoundLength;
+import onsite.app.platform.roundkinds.ExerciseDraw;
+import onsite.app.platform.roundkinds.RoundKind;
+import onsite.app.platform.roundkinds.RoundLength;
 import onsite.app.platform.submissions.SharedProgramRunner;
 import onsite.catalog.interview.QuestionBank;
 import onsite.catalog.snapshot.LoadedContent;
@@ -159,9 +159,9 @@ public final class ObjectDesignType implements ExerciseType<ObjectDesign> {
     }
 
     @Override
-    public List<RoundFormat> formats() {
+    public List<RoundKind> roundKinds() {
         return List.of(
-                RoundFormat.builder("object-design", names().kind(), RoundType.OBJECT_DESIGN, RoundLength.fixed(60))
+                RoundKind.builder("object-design", names().kind(), RoundType.OBJECT_DESIGN, RoundLength.fixed(60))
                         .menu(80, "Object design")
                         .draw(new ExerciseDraw.AsInLoop())
                         .overMcp()

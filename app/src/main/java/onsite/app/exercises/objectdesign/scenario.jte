@@ -8,8 +8,8 @@
     @if(!view.setup().isEmpty())<li class="setup">${view.setup()}</li>@endif
     @for(var step : view.steps())<li>${step}</li>@endfor
     <li class="values">
-      <div><h3>Expected</h3><pre class="value" tabindex="0" role="group" aria-label="Expected">@template.platform.web.marked(value = view.expected(), side = "expected")</pre></div>
-      <div><h3>Yours</h3><pre class="value" tabindex="0" role="group" aria-label="Yours">@template.platform.web.marked(value = view.actual(), side = "actual")</pre></div>
+      <div><h3>Expected</h3><pre class="value" tabindex="0" role="group" aria-label="Expected">@template.platform.html.marked(value = view.expected(), side = "expected")</pre></div>
+      <div><h3>Yours</h3><pre class="value" tabindex="0" role="group" aria-label="Yours">@template.platform.html.marked(value = view.actual(), side = "actual")</pre></div>
       @if(view.place().isPresent())
       !{var place = view.place().get();}
       <div>

@@ -11,7 +11,7 @@ import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.modelclient.LanguageModelClient;
 import onsite.app.platform.modelclient.ReplyFormat;
-import onsite.app.platform.pasted.PastedQuestion;
+import onsite.app.platform.registry.PastedQuestion;
 import onsite.app.platform.store.PersonId;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -3,7 +3,7 @@ package onsite.app.exercises.questions;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import java.util.List;
 import java.util.Optional;
-import onsite.app.platform.pasted.PastedQuestion;
+import onsite.app.platform.registry.PastedQuestion;
 import onsite.app.platform.text.Json;
 import onsite.debrief.Quotes;
 

@@ -8,18 +8,18 @@ import java.util.stream.Stream;
 import onsite.app.platform.answers.QuestionFinder;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.Feature;
-import onsite.app.platform.pasted.PastedQuestion;
+import onsite.app.platform.html.Tab;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.registry.ExercisesOfType;
+import onsite.app.platform.registry.PastedQuestion;
 import onsite.app.platform.registry.PracticeMenuPlacement;
-import onsite.app.platform.roundformats.ExerciseDraw;
-import onsite.app.platform.roundformats.RoundFormat;
-import onsite.app.platform.roundformats.RoundLength;
-import onsite.app.platform.rounds.RoundRule;
+import onsite.app.platform.roundkinds.ExerciseDraw;
+import onsite.app.platform.roundkinds.RoundKind;
+import onsite.app.platform.roundkinds.RoundLength;
+import onsite.app.platform.rounds.StandardMeasure;
 import onsite.app.platform.store.Journal;
 import onsite.app.platform.store.SingleEntryCache;
 import onsite.app.platform.web.Routes;
-import onsite.app.platform.web.Tab;
 import onsite.catalog.interview.QuestionBank;
 import onsite.catalog.snapshot.LoadedContent;
 import onsite.exercise.ExerciseId;
@@ -69,22 +69,19 @@ public final class InterviewQuestionsFeature implements Feature {
     }
 
     @Override
-    public List<RoundFormat> formats() {
+    public List<RoundKind> roundKinds() {
         return List.of(
-                format(RoundType.BEHAVIORAL, 10)
-                        .menu(130, "Behavioral")
-                        .overMcp()
-                        .build(),
-                format(RoundType.PROJECT, 45).overMcp().build(),
-                format(RoundType.DOMAIN, 45).overMcp().build(),
-                format(RoundType.CROSS_FUNCTIONAL, 45).overMcp().build(),
-                format(RoundType.CODE_REVIEW, 45).build());
+                kind(RoundType.BEHAVIORAL, 10).menu(130, "Behavioral").overMcp().build(),
+                kind(RoundType.PROJECT, 45).overMcp().build(),
+                kind(RoundType.DOMAIN, 45).overMcp().build(),
+                kind(RoundType.CROSS_FUNCTIONAL, 45).overMcp().build(),
+                kind(RoundType.CODE_REVIEW, 45).build());
     }
 
-    private static RoundFormat.Builder format(RoundType type, int minutes) {
-        return RoundFormat.builder(type.id(), ExerciseId.QUESTION, type, RoundLength.fixed(minutes))
+    private static RoundKind.Builder kind(RoundType type, int minutes) {
+        return RoundKind.builder(type.id(), ExerciseId.QUESTION, type, RoundLength.fixed(minutes))
                 .draw(new ExerciseDraw.AsInLoop())
-                .rule(RoundRule.WORDS);
+                .measure(StandardMeasure.WORDS);
     }
 
     @Override

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
-import onsite.app.platform.pasted.PastedQuestion;
+import onsite.app.platform.registry.PastedQuestion;
 import onsite.app.platform.store.JournalEntries;
 import onsite.app.platform.store.JournalEntry;
 import onsite.exercise.interview.Question;

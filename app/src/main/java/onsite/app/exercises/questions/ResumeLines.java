@@ -3,7 +3,7 @@ package onsite.app.exercises.questions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
-import onsite.app.platform.pasted.PastedQuestion;
+import onsite.app.platform.registry.PastedQuestion;
 
 /// Splits a résumé into the lines that an interviewer could ask about.
 final class ResumeLines {

@@ -2,10 +2,10 @@ package onsite.app.exercises.questions;
 
 import java.util.List;
 import java.util.Optional;
+import onsite.app.platform.answers.QuestionStoriesView;
+import onsite.app.platform.html.Html;
 import onsite.app.platform.practice.SelfRatingView;
 import onsite.app.platform.registry.ExerciseRegistry;
-import onsite.app.platform.stories.QuestionStoriesView;
-import onsite.app.platform.web.Html;
 import onsite.exercise.ExerciseId;
 
 /// The view model of a self-rated exercise.

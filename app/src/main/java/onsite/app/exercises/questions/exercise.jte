@@ -26,7 +26,7 @@
   @template.platform.practice.done(rate = view.rate())
   @template.platform.practice.clock(minutes = view.minutes(), primary = view.rate().next().isEmpty(), spoken = view.asks().isPresent())
   @template.platform.answers.slot(chrome = chrome, subject = view.asks().isPresent() ? view.id() : "")
-  @if(view.stories().isPresent())@template.platform.stories.at-hand(stories = view.stories().get())@endif
+  @if(view.stories().isPresent())@template.platform.answers.at-hand(stories = view.stories().get())@endif
   @if(view.asks().isPresent())
   <section aria-labelledby="after">
     <div class="list-head"><h2 id="after">After you've answered</h2></div>

@@ -1,4 +1,4 @@
-@import onsite.app.platform.pasted.PastedQuestion
+@import onsite.app.platform.registry.PastedQuestion
 @param onsite.app.platform.web.PageLayout chrome
 @param onsite.app.exercises.questions.ResumePages.Saved view
 @template.platform.web.layout(chrome = chrome, content = @`
@@ -8,7 +8,7 @@
     <h1>Your résumé</h1>
   </header>
   @if(view.lines().isEmpty())
-  @template.platform.web.empty(
+  @template.platform.html.empty(
       title = "No lines saved",
       text = "Paste your résumé, and the interviewer will dig into what it says.",
       action = "Paste your résumé",

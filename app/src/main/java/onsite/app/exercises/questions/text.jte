@@ -1,4 +1,4 @@
-@param onsite.app.platform.web.Form form
+@param onsite.app.platform.html.Form form
 @param String name
 @param String label
 @param String hint

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import onsite.app.platform.lifecycle.InterviewAdapter;
-import onsite.app.platform.roundformats.EvidenceQuestion;
+import onsite.app.platform.roundkinds.EvidenceQuestion;
 import onsite.exercise.Judgement;
 import onsite.exercise.Verdict;
 import onsite.interviewer.Agenda;

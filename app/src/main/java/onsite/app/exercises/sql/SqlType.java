@@ -13,9 +13,9 @@ import onsite.app.platform.lifecycle.InterviewAdapter;
 import onsite.app.platform.registry.ContentCheckTask.Found;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.registry.PracticeMenuPlacement;
-import onsite.app.platform.roundformats.RoundFormat;
-import onsite.app.platform.roundformats.RoundLength;
-import onsite.app.platform.rounds.RoundRule;
+import onsite.app.platform.roundkinds.RoundKind;
+import onsite.app.platform.roundkinds.RoundLength;
+import onsite.app.platform.rounds.StandardMeasure;
 import onsite.app.platform.submissions.SharedProgramRunner;
 import onsite.catalog.Diagnostics;
 import onsite.catalog.snapshot.LoadedContent;
@@ -128,11 +128,11 @@ public final class SqlType implements ExerciseType<SqlExercise> {
     }
 
     @Override
-    public List<RoundFormat> formats() {
+    public List<RoundKind> roundKinds() {
         return List.of(
-                RoundFormat.builder("sql", names().kind(), RoundType.DOMAIN, RoundLength.ofExercise("up to 30 min"))
+                RoundKind.builder("sql", names().kind(), RoundType.DOMAIN, RoundLength.ofExercise("up to 30 min"))
                         .menu(40, "SQL")
-                        .rule(RoundRule.VERDICTS_WITH_REVEALING_HINTS)
+                        .measure(StandardMeasure.VERDICTS_WITH_REVEALING_HINTS)
                         .overMcp()
                         .build());
     }

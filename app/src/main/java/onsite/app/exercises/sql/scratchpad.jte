@@ -1,4 +1,4 @@
-@import onsite.app.platform.web.Icons
+@import onsite.app.platform.html.Icons
 @import onsite.sql.SqlExercise
 @param SqlExercise view
 !{var kind = view.settings().kind(); var tables = view.schema().tables();}

@@ -1,2 +1,2 @@
 @param onsite.sql.SqlExercise view
-<div class="prose">${onsite.app.platform.web.Markdown.render(view.editorial())}</div>
+<div class="prose">${onsite.app.platform.html.Markdown.render(view.editorial())}</div>

@@ -1,4 +1,4 @@
-@import onsite.app.platform.web.Markdown
+@import onsite.app.platform.html.Markdown
 @param onsite.sql.SqlExercise view
 <div class="prose">${Markdown.render(view.statement())}</div>
 @if(!view.schema().tables().isEmpty())

@@ -6,11 +6,11 @@ import onsite.app.platform.editor.EditorAdapter;
 import onsite.app.platform.editor.EditorRequest;
 import onsite.app.platform.editor.EditorView;
 import onsite.app.platform.editor.StageHints;
+import onsite.app.platform.html.Html;
+import onsite.app.platform.html.Markdown;
 import onsite.app.platform.report.GradedSubmission;
 import onsite.app.platform.report.Report;
 import onsite.app.platform.submissions.InitialEditorCode;
-import onsite.app.platform.web.Html;
-import onsite.app.platform.web.Markdown;
 import onsite.codebase.squash.BugSquash;
 import onsite.exercise.Language;
 

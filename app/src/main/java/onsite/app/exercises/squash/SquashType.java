@@ -10,10 +10,10 @@ import onsite.app.platform.lifecycle.ExerciseType;
 import onsite.app.platform.lifecycle.InterviewAdapter;
 import onsite.app.platform.registry.ContentCheckTask.Found;
 import onsite.app.platform.registry.PracticeMenuPlacement;
-import onsite.app.platform.roundformats.ExerciseDraw;
-import onsite.app.platform.roundformats.RoundFormat;
-import onsite.app.platform.roundformats.RoundLength;
-import onsite.app.platform.rounds.RoundRule;
+import onsite.app.platform.roundkinds.ExerciseDraw;
+import onsite.app.platform.roundkinds.RoundKind;
+import onsite.app.platform.roundkinds.RoundLength;
+import onsite.app.platform.rounds.StandardMeasure;
 import onsite.app.platform.submissions.SharedProgramRunner;
 import onsite.catalog.Diagnostics;
 import onsite.catalog.snapshot.LoadedContent;
@@ -94,11 +94,11 @@ public final class SquashType implements ExerciseType<BugSquash> {
     }
 
     @Override
-    public List<RoundFormat> formats() {
-        return List.of(RoundFormat.builder("squash", names().kind(), RoundType.DEBUGGING, RoundLength.fixed(45))
+    public List<RoundKind> roundKinds() {
+        return List.of(RoundKind.builder("squash", names().kind(), RoundType.DEBUGGING, RoundLength.fixed(45))
                 .menu(90, "Bug squash")
                 .draw(new ExerciseDraw.ForRoundType())
-                .rule(RoundRule.VERDICTS_WITH_REVEALING_HINTS)
+                .measure(StandardMeasure.VERDICTS_WITH_REVEALING_HINTS)
                 .overMcp()
                 .build());
     }

@@ -1,8 +1,8 @@
 package onsite.app.exercises.squash;
 
 import java.util.List;
-import onsite.app.platform.web.Html;
-import onsite.app.platform.web.Markdown;
+import onsite.app.platform.html.Html;
+import onsite.app.platform.html.Markdown;
 import onsite.codebase.StdioTestCase;
 import onsite.codebase.diff.MultiFileDiff;
 import onsite.codebase.squash.BugSquash;

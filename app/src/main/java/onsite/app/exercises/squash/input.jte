@@ -1,5 +1,5 @@
 @import onsite.app.exercises.squash.SquashView
-@import onsite.app.platform.web.Icons
+@import onsite.app.platform.html.Icons
 @param SquashView view
 <form class="stack" id="input-form">
   <label for="input">What the program reads from standard input</label>

@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import onsite.app.platform.web.Form;
+import onsite.app.platform.html.Form;
 import onsite.app.platform.web.FormParams;
 import onsite.exercise.text.HumanFormat;
 import onsite.systemdesign.DesignBrief;

@@ -6,13 +6,13 @@ import io.javalin.http.Context;
 import java.util.List;
 import java.util.Map;
 import onsite.app.platform.context.AppContext;
-import onsite.app.platform.refusal.Refusals;
-import onsite.app.platform.session.Session;
-import onsite.app.platform.session.SessionRunner;
+import onsite.app.platform.drawing.DiagramFormEdits;
+import onsite.app.platform.lifecycle.Session;
+import onsite.app.platform.lifecycle.SessionRunner;
 import onsite.app.platform.store.DraftKey;
 import onsite.app.platform.submissions.DraftRequestHandler;
+import onsite.app.platform.text.Refusals;
 import onsite.app.platform.web.RequestBody;
-import onsite.app.platform.whiteboard.DiagramFormEdits;
 import onsite.systemdesign.session.DesignEvent;
 import onsite.systemdesign.session.DesignSession;
 

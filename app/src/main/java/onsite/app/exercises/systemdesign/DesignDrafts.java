@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import onsite.app.platform.session.Session;
+import onsite.app.platform.lifecycle.Session;
 import onsite.app.platform.store.Draft;
 import onsite.app.platform.store.DraftKey;
 import onsite.app.platform.store.DraftStore;
@@ -33,7 +33,7 @@ record DesignDrafts(Session<DesignEvent, DesignSession> session) {
         return "design/" + session.text() + "/";
     }
 
-    /// Implements [onsite.app.platform.session.SessionStore.Drafts].
+    /// Implements [onsite.app.platform.lifecycle.SessionStore.Drafts].
     static List<TimedEvent<DesignEvent>> asEvents(DraftStore drafts, SubmissionId session, DesignSession stored) {
         List<TimedEvent<DesignEvent>> events = new ArrayList<>();
 

@@ -1,6 +1,6 @@
 package onsite.app.exercises.systemdesign;
 
-import static onsite.app.platform.whiteboard.DiagramFormEdits.text;
+import static onsite.app.platform.drawing.DiagramFormEdits.text;
 
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
@@ -15,12 +15,12 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import onsite.app.platform.context.AppContext;
-import onsite.app.platform.refusal.Refusals;
-import onsite.app.platform.session.Session;
-import onsite.app.platform.session.SessionRunner;
+import onsite.app.platform.drawing.DiagramFormEdits;
+import onsite.app.platform.drawing.DiagramFormEdits.Edited;
+import onsite.app.platform.lifecycle.Session;
+import onsite.app.platform.lifecycle.SessionRunner;
+import onsite.app.platform.text.Refusals;
 import onsite.app.platform.web.FormParams;
-import onsite.app.platform.whiteboard.DiagramFormEdits;
-import onsite.app.platform.whiteboard.DiagramFormEdits.Edited;
 import onsite.exercise.KebabCaseEnum;
 import onsite.systemdesign.DeepDiveQuestion;
 import onsite.systemdesign.ScaleRandomizer;

@@ -1,7 +1,7 @@
 package onsite.app.exercises.systemdesign;
 
 import java.util.Optional;
-import onsite.app.platform.session.SessionStartView;
+import onsite.app.platform.lifecycle.SessionStartView;
 import onsite.exercise.interview.Level;
 import onsite.systemdesign.DesignInterview;
 import onsite.systemdesign.session.DesignSession;

@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.app.platform.context.AppContext;
-import onsite.app.platform.context.Workspace;
-import onsite.app.platform.roundformats.RoundFormat;
+import onsite.app.platform.lifecycle.Session;
+import onsite.app.platform.roundkinds.RoundKind;
+import onsite.app.platform.roundkinds.Workspace;
 import onsite.app.platform.rounds.Conversation;
-import onsite.app.platform.session.Session;
 import onsite.coach.session.TimedEvent;
 import onsite.debrief.Tool;
 import onsite.systemdesign.grading.DesignMeasurement;
@@ -20,7 +20,7 @@ import onsite.systemdesign.session.DesignSession;
 record DesignWorkspace(AppContext app, Session<DesignEvent, DesignSession> session)
         implements Workspace.WithConversation {
     /// The simulator and the hints for the interviewer, and afterward the simulator for the coach.
-    static List<Tool> tools(RoundFormat.Sitting sitting) {
+    static List<Tool> tools(RoundKind.Sitting sitting) {
         if (!(sitting.workspace().orElse(null) instanceof DesignWorkspace design)) {
             return List.of();
         }

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import onsite.app.platform.drawing.DesignCanvas;
-import onsite.app.platform.whiteboard.WhiteboardView;
+import onsite.app.platform.drawing.WhiteboardView;
 import onsite.simulation.design.ComponentKind;
 import onsite.systemdesign.ComponentServiceTimes;
 import onsite.systemdesign.HiddenRequirement;

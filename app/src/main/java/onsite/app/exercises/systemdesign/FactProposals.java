@@ -7,7 +7,7 @@ import onsite.app.platform.modelclient.BackgroundRequests;
 import onsite.app.platform.modelclient.LanguageModelClient;
 import onsite.app.platform.modelclient.LlmEndpoint;
 import onsite.app.platform.modelclient.ReplyFormat;
-import onsite.app.platform.pasted.PastedDesign;
+import onsite.app.platform.registry.PastedDesign;
 import onsite.app.platform.store.JournalEntries;
 import onsite.app.platform.store.JournalEntry;
 import onsite.exercise.ExerciseInfo;

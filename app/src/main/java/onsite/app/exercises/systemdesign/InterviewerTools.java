@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import onsite.app.platform.session.Session;
+import onsite.app.platform.lifecycle.Session;
 import onsite.debrief.Tool;
 import onsite.interviewer.Reply;
 import onsite.rubrics.JsonReplies;

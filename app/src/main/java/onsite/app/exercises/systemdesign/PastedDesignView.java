@@ -1,8 +1,8 @@
 package onsite.app.exercises.systemdesign;
 
 import java.util.Optional;
-import onsite.app.platform.pasted.PastedDesign;
 import onsite.app.platform.practice.SelfRatingView;
+import onsite.app.platform.registry.PastedDesign;
 
 /// The part of a start page that's about a pasted question and its facts.
 ///

@@ -8,23 +8,23 @@ import java.util.SequencedMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import onsite.app.platform.context.AppContext;
+import onsite.app.platform.html.Tab;
 import onsite.app.platform.lifecycle.ExerciseType;
+import onsite.app.platform.lifecycle.SessionType;
 import onsite.app.platform.modelclient.BackgroundRequests;
 import onsite.app.platform.registry.ContentCheckTask.Found;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.registry.PracticeMenuPlacement;
 import onsite.app.platform.registry.RunnableSystemListing;
-import onsite.app.platform.roundformats.ExerciseDraw;
-import onsite.app.platform.roundformats.Room;
-import onsite.app.platform.roundformats.RoundFormat;
-import onsite.app.platform.roundformats.RoundLength;
-import onsite.app.platform.rounds.RoundRule;
-import onsite.app.platform.session.SessionType;
+import onsite.app.platform.roundkinds.ExerciseDraw;
+import onsite.app.platform.roundkinds.Room;
+import onsite.app.platform.roundkinds.RoundKind;
+import onsite.app.platform.roundkinds.RoundLength;
+import onsite.app.platform.rounds.StandardMeasure;
 import onsite.app.platform.store.Journal;
 import onsite.app.platform.store.SerialTaskRunner;
 import onsite.app.platform.submissions.SharedProgramRunner;
 import onsite.app.platform.web.Routes;
-import onsite.app.platform.web.Tab;
 import onsite.catalog.interview.QuestionBank;
 import onsite.catalog.snapshot.LoadedContent;
 import onsite.exercise.Difficulty;
@@ -115,17 +115,17 @@ public final class SystemDesignType implements ExerciseType<DesignInterview> {
     }
 
     @Override
-    public List<RoundFormat> formats() {
+    public List<RoundKind> roundKinds() {
         var room = new Room.OwnPage(
                 "System design",
                 "Ask, estimate, draw, and see your design run. What you do there is this round's result.",
                 "Go to the whiteboard");
-        return List.of(RoundFormat.builder("design", names().kind(), RoundType.DESIGN, RoundLength.fixed(45))
+        return List.of(RoundKind.builder("design", names().kind(), RoundType.DESIGN, RoundLength.fixed(45))
                 .menu(70, "System design")
                 .draw(new ExerciseDraw.AsInLoop())
                 .room(room)
                 .tools(DesignWorkspace::tools)
-                .rule(RoundRule.REPORTED)
+                .measure(StandardMeasure.REPORTED)
                 .overMcp()
                 .build());
     }

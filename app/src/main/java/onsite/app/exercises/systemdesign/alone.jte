@@ -1,5 +1,5 @@
 <%-- What a repair has instead of an interviewer. --%>
-@import onsite.app.platform.web.Icons
+@import onsite.app.platform.html.Icons
 @param onsite.app.exercises.systemdesign.DesignRoomView view
 <div class="round-panel">
   <section class="talk" id="talk" aria-label="Results and hints">

@@ -34,5 +34,5 @@
       <button>Undo</button>
     </form>
   </div>
-  @template.platform.whiteboard.whiteboard(view = board.whiteboard(address), mistakes = board.mistakes(), remarks = board.remarks(), draft = draft)
+  @template.platform.drawing.whiteboard(view = board.whiteboard(address), mistakes = board.mistakes(), remarks = board.remarks(), draft = draft)
 </div>

@@ -5,4 +5,4 @@
 @template.exercises.systemdesign.needs(board = board)
 @template.exercises.systemdesign.understanding(heard = heard, address = address)
 @if(heard.isInReview())@template.exercises.systemdesign.review(heard = heard, address = address)@endif
-@template.platform.whiteboard.whiteboard(view = board.whiteboard(address), mistakes = board.mistakes(), remarks = board.remarks())
+@template.platform.drawing.whiteboard(view = board.whiteboard(address), mistakes = board.mistakes(), remarks = board.remarks())

@@ -17,7 +17,7 @@
       The interviewer answers from them. Leave them closed if you want to practice asking for them.
     </p>
     <div class="folds">
-      @template.platform.rounds.fold(title = "Show the facts", id = "fixed-facts", content = @`
+      @template.platform.answers.fold(title = "Show the facts", id = "fixed-facts", content = @`
         @if(!brief.features().isEmpty())<h3>Requirements</h3><p>${brief.features()}</p>@endif
         @if(!brief.scale().isEmpty())<h3>Scale</h3><p>${brief.scale()}</p>@endif
         @if(!brief.targets().isEmpty())<h3>Latency, availability and consistency</h3><p>${brief.targets()}</p>@endif

@@ -1,4 +1,4 @@
-@import onsite.app.platform.web.Icons
+@import onsite.app.platform.html.Icons
 @param onsite.app.exercises.systemdesign.DiagramEditorView board
 <div class="stack" id="needs">
   @if(board.showsNeeds())

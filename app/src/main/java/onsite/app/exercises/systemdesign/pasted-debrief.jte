@@ -1,8 +1,8 @@
 @param onsite.app.platform.web.PageLayout chrome
 @param onsite.app.exercises.systemdesign.UnsimulatedDebrief view
 !{var next = view.parts().flatMap(it -> it.next());}
-@template.platform.rounds.debrief(chrome = chrome, view = view.shared(), parts = view.parts().orElse(null), next = @`
-  @if(next.isPresent())@template.platform.practice.next(next = next.get(), size = "small")@endif
+@template.platform.answers.debrief(chrome = chrome, view = view.shared(), parts = view.parts().orElse(null), next = @`
+  @if(next.isPresent())@template.platform.registry.next(next = next.get(), size = "small")@endif
 `, moment = @`
   <div class="sections unsimulated">
     <p id="unsimulated">This design wasn't simulated. To put a design under load, use <a href="/simulator">the simulator</a>.</p>
@@ -25,10 +25,10 @@
   @template.platform.answers.slot(chrome = chrome, subject = view.over().mockRound())
 `, more = @`
   @if(view.picture().isPresent())
-    @template.platform.rounds.fold(title = "Your design", id = "design", content = @`@template.platform.drawing.canvas(canvas = view.picture().get())`)
+    @template.platform.answers.fold(title = "Your design", id = "design", content = @`@template.platform.drawing.canvas(canvas = view.picture().get())`)
   @endif
   @if(view.parts().isEmpty())
-  @template.platform.rounds.fold(title = "The conversation", id = "conversation", content = @`
+  @template.platform.answers.fold(title = "The conversation", id = "conversation", content = @`
     <div class="lines">
       @for(var line : view.over().lines())<p class="${line.byCandidate() ? "me" : null}"><b>${line.label()}</b> ${line.words()}</p>@endfor
     </div>

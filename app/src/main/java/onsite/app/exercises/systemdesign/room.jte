@@ -1,10 +1,10 @@
 @import onsite.app.platform.web.PageLayout
-@import onsite.app.platform.web.Icons
+@import onsite.app.platform.html.Icons
 @import onsite.app.exercises.systemdesign.DesignRoomView
 @param PageLayout chrome
 @param DesignRoomView view
 !{var now = view.now();}
-@template.platform.session.room(chrome = chrome, script = "design/room.js", title = now.interview().title(), panel = view.panel(), stages = @`
+@template.platform.context.room(chrome = chrome, script = "design/room.js", title = now.interview().title(), panel = view.panel(), stages = @`
   <ol class="road" id="stages" aria-label="Steps" hidden="${!view.isGuided()}">
     @for(var stage : view.stages())
       <li class="${stage.done() ? "done" : null}" aria-current="${stage.current() ? "step" : null}">

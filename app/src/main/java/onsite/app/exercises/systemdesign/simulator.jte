@@ -1,6 +1,6 @@
 @import onsite.app.platform.web.PageLayout
 @import onsite.app.exercises.systemdesign.SimulatorView
-@import onsite.app.platform.whiteboard.WhiteboardView
+@import onsite.app.platform.drawing.WhiteboardView
 @import onsite.systemdesign.MetricFormat
 @import onsite.systemdesign.drawing.PaletteComponent
 @param PageLayout chrome
@@ -14,7 +14,7 @@
   <header><p class="trail"><a href="/systems">All systems</a></p><h1>Simulator</h1></header>
   <div id="ran" class="stack">
     @if(result.isEmpty())
-    @template.platform.web.panel(
+    @template.platform.html.panel(
         id = "result",
         size = "small",
         eyebrow = "Start here",
@@ -45,7 +45,7 @@
   </div>
   <section id="picture" aria-label="Drawing" data-edits="/simulator" data-updates="ran price mistakes board-remarks"
       data-starter="${view.sheet().starter()}" data-posted="${view.sheet().posted().orElse(null)}" data-sent="${view.sheet().isSent()}">
-    @template.platform.whiteboard.whiteboard(view = view.whiteboard(), remarks = view.remarks(), draft = view.sheet().draft())
+    @template.platform.drawing.whiteboard(view = view.whiteboard(), remarks = view.remarks(), draft = view.sheet().draft())
     <input type="hidden" form="design" name="example" value="${view.sheet().example()}">
     <input type="hidden" name="ran" value="${WhiteboardView.version(view.text())}">
     @for(var part : view.busy().entrySet())

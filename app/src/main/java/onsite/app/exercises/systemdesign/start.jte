@@ -18,7 +18,7 @@
       <form class="row" method="post"><input type="hidden" name="level" value="${view.level().id()}"><button class="${proposing ? "big" : "primary big"}">${proposing ? "Start without the facts" : "Start"}</button></form>
       @endif
     </div>
-    @template.platform.web.sketch(sketch = onsite.app.platform.web.ExerciseThumbnail.of(start.exercise()))
+    @template.platform.html.sketch(sketch = onsite.app.platform.html.ExerciseThumbnail.of(start.exercise()))
   </section>
   <section aria-labelledby="how">
     <div class="list-head"><h2 id="how">How it works</h2></div>

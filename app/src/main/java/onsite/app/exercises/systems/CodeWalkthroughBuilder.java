@@ -14,8 +14,8 @@ import onsite.app.exercises.systems.SystemView.File;
 import onsite.app.exercises.systems.SystemView.Reading;
 import onsite.app.exercises.systems.SystemView.Request;
 import onsite.app.exercises.systems.SystemView.Step;
-import onsite.app.platform.web.Html;
-import onsite.app.platform.web.Markdown;
+import onsite.app.platform.html.Html;
+import onsite.app.platform.html.Markdown;
 import onsite.exercise.text.HumanFormat;
 import onsite.systems.run.SystemGuide;
 

@@ -8,7 +8,7 @@ import java.util.function.DoubleUnaryOperator;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import onsite.app.exercises.systems.LiveSystem.Sample;
-import onsite.app.platform.web.PlotArea;
+import onsite.app.platform.html.PlotArea;
 import onsite.exercise.text.HumanFormat;
 
 /// A chart of the last minute: latency above, and throughput below.

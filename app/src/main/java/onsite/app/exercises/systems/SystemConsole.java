@@ -2,7 +2,7 @@ package onsite.app.exercises.systems;
 
 import java.io.IOException;
 import java.io.PrintStream;
-import onsite.app.platform.terminal.BadInputException;
+import onsite.app.platform.text.BadInputException;
 import onsite.systems.run.LoadGenerator;
 import onsite.systems.run.RunningSystem;
 import onsite.systems.run.SystemGuide;

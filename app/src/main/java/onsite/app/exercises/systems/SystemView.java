@@ -2,7 +2,7 @@ package onsite.app.exercises.systems;
 
 import java.util.List;
 import java.util.Optional;
-import onsite.app.platform.web.Html;
+import onsite.app.platform.html.Html;
 import onsite.systems.run.SystemGuide;
 
 /// View model of a system's page: its live state, experiments and walkthrough.

@@ -1,7 +1,7 @@
 @import onsite.app.exercises.systems.CachePatternPages
 @import onsite.app.platform.web.PageLayout
-@import onsite.app.platform.web.Icons
-@import onsite.app.platform.web.Markdown
+@import onsite.app.platform.html.Icons
+@import onsite.app.platform.html.Markdown
 @import onsite.systems.distributedcache.patterns.CachePattern
 @import onsite.systems.distributedcache.patterns.PatternResult.Outcome
 @param PageLayout chrome
@@ -44,8 +44,8 @@ ${view.code()}</textarea>
     @endif
   @endif</section>
   <div class="folds">
-    @template.platform.web.fold(title = "Lua in one minute", content = @`<div class="inside prose">${Markdown.render(CachePattern.primer())}</div>`)
-    @template.platform.web.fold(
+    @template.platform.html.fold(title = "Lua in one minute", content = @`<div class="inside prose">${Markdown.render(CachePattern.primer())}</div>`)
+    @template.platform.html.fold(
         title = "Solution",
         content = @`<div class="inside prose"><pre tabindex="0" role="group" aria-label="Solution"><code>${pattern.solution()}</code></pre>${Markdown.render(pattern.explanation())}</div>`)
   </div>

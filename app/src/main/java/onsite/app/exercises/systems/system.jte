@@ -1,7 +1,7 @@
 @import onsite.app.exercises.systems.LiveSystemView
 @import onsite.app.exercises.systems.SystemView
 @import onsite.app.platform.web.PageLayout
-@import onsite.app.platform.web.Icons
+@import onsite.app.platform.html.Icons
 @param PageLayout chrome
 @param SystemView view
 !{var guide = view.guide();}
@@ -75,7 +75,7 @@
       </form>
       @endif
     </div>
-    @template.platform.web.sketch(sketch = onsite.app.platform.web.ExerciseThumbnail.named("systems-" + guide.slug()))
+    @template.platform.html.sketch(sketch = onsite.app.platform.html.ExerciseThumbnail.named("systems-" + guide.slug()))
   </section>
   @endif
   <section class="whole" aria-labelledby="experiments">
@@ -111,7 +111,7 @@
   <section class="whole" aria-labelledby="behind">
   <div class="list-head"><h2 id="behind">Behind the scenes</h2></div>
   <div class="folds">
-    @template.platform.web.fold(title = "How it works", id = "works", content = @`
+    @template.platform.html.fold(title = "How it works", id = "works", content = @`
     <div class="inside">
       <div class="prose reading">${reading.intro()}</div>
       <div class="folds sources">
@@ -125,13 +125,13 @@
       <div class="prose reading">${reading.rest()}</div>
     </div>
     `)
-    @template.platform.web.fold(title = "Interview questions this answers", content = @`
+    @template.platform.html.fold(title = "Interview questions this answers", content = @`
     <div class="inside prose">
       <ul>@for(String question : guide.questions())<li>${question}</li>@endfor</ul>
       @if(!view.asked().isEmpty())<p><a href="${view.asked()}">Practice the design interview</a></p>@endif
     </div>
     `)
-    @template.platform.web.fold(
+    @template.platform.html.fold(
         title = "Run it in your terminal",
         content = @`<div class="inside prose">
           <p><code>./onsite system run ${guide.slug()} --instances 3@for(var option : new java.util.TreeMap<>(guide.options()).entrySet()) --${option.getKey()} ${option.getValue()}@endfor</code></p>

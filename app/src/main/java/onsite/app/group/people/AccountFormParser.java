@@ -4,9 +4,8 @@ import io.javalin.http.Context;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import onsite.app.platform.refusal.RefusalException;
-import onsite.app.platform.refusal.Refusals;
-import onsite.app.platform.web.Form;
+import onsite.app.platform.html.Form;
+import onsite.app.platform.text.Refusals;
 import onsite.app.platform.web.FormParams;
 
 /// Parses and sanitizes the fields of account forms.

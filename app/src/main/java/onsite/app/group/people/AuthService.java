@@ -2,12 +2,11 @@ package onsite.app.group.people;
 
 import java.time.Clock;
 import java.util.Optional;
-import onsite.app.platform.refusal.RefusalException;
-import onsite.app.platform.refusal.Refusals;
+import onsite.app.platform.html.Form;
 import onsite.app.platform.store.GroupScope;
 import onsite.app.platform.store.PersonId;
 import onsite.app.platform.store.Store;
-import onsite.app.platform.web.Form;
+import onsite.app.platform.text.Refusals;
 import onsite.app.platform.web.Member;
 
 /// Authenticates members and manages their passwords. Each sign-in method returns the secret for the session cookie.

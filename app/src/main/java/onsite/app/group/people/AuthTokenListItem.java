@@ -3,7 +3,7 @@ package onsite.app.group.people;
 import io.javalin.http.Context;
 import java.util.List;
 import onsite.app.platform.context.AppContext;
-import onsite.app.platform.refusal.Refusals;
+import onsite.app.platform.text.Refusals;
 
 /// A row in a list of revocable tokens or invitations.
 public record AuthTokenListItem(long n, String note, String role, String until) {

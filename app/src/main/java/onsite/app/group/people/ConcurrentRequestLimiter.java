@@ -6,7 +6,7 @@ import io.javalin.http.HandlerType;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import onsite.app.platform.refusal.Refusals;
+import onsite.app.platform.text.Refusals;
 import onsite.app.platform.web.RequestIdentity;
 import onsite.app.platform.web.Routes;
 

@@ -4,10 +4,9 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import onsite.app.platform.refusal.RefusalException;
-import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.store.GroupScope;
 import onsite.app.platform.store.Store;
+import onsite.app.platform.text.Refusals;
 import onsite.app.platform.web.Member;
 import onsite.app.platform.web.Role;
 

@@ -4,7 +4,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import onsite.app.platform.web.Form;
+import onsite.app.platform.html.Form;
 
 /// One person on a roster. The name or the email may be empty.
 record Invitee(String name, String email) {

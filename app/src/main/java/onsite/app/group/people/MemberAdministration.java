@@ -4,10 +4,10 @@ import java.text.Collator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import onsite.app.platform.refusal.Refusals;
+import onsite.app.platform.html.Form;
 import onsite.app.platform.store.GroupScope;
 import onsite.app.platform.store.Store;
-import onsite.app.platform.web.Form;
+import onsite.app.platform.text.Refusals;
 import onsite.app.platform.web.Member;
 import onsite.app.platform.web.Role;
 

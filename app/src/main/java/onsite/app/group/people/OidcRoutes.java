@@ -6,7 +6,7 @@ import io.javalin.http.HttpStatus;
 import java.net.URI;
 import java.util.Objects;
 import java.util.Optional;
-import onsite.app.platform.refusal.Refusals;
+import onsite.app.platform.text.Refusals;
 import onsite.app.platform.web.RequestIdentity;
 import onsite.app.platform.web.RouteAccess;
 import onsite.app.platform.web.Routes;

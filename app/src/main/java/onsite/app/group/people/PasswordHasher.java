@@ -9,7 +9,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import onsite.app.platform.refusal.Refusals;
+import onsite.app.platform.text.Refusals;
 
 /// Hashes and checks passwords with Argon2id. Thread-safe.
 final class PasswordHasher {

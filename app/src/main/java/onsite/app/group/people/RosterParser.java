@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import onsite.app.platform.html.Form;
 import onsite.app.platform.text.Csv;
 import onsite.app.platform.text.TextLayout;
-import onsite.app.platform.web.Form;
 
 /// Reads a pasted roster: a table with its header, as spreadsheets and learning platforms export it, or else one person
 /// per line.

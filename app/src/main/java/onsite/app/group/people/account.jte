@@ -22,19 +22,19 @@
         text = view.token(),
         hint = "Onsite can't show it again.")@endif
     <div class="folds">
-      @template.platform.web.fold(title = "Change your name", open = !form.complaint("name").isEmpty(), content = @`
+      @template.platform.html.fold(title = "Change your name", open = !form.complaint("name").isEmpty(), content = @`
       <form class="inside" method="post" action="/account/name">
         @template.group.people.input(form = form, name = "name", label = "Your name", fill = "name")
         <div class="row"><button>Save</button></div>
       </form>`)
       @if(member.email().isPresent())
-      @template.platform.web.fold(title = "Change your email", open = !form.complaint("email").isEmpty() || !form.complaint("proof").isEmpty(), content = @`
+      @template.platform.html.fold(title = "Change your email", open = !form.complaint("email").isEmpty() || !form.complaint("proof").isEmpty(), content = @`
       <form class="inside" method="post" action="/account/email">
         @template.group.people.input(form = form, name = "email", label = "Email", fill = "username", hint = "You sign in with it. Onsite sends no mail.")
         @template.group.people.input(form = form, name = "proof", label = "Your password", fill = "current-password")
         <div class="row"><button>Change the email</button></div>
       </form>`)
-      @template.platform.web.fold(title = "Change your password", open = !form.complaint("current").isEmpty() || !form.complaint("password").isEmpty(), content = @`
+      @template.platform.html.fold(title = "Change your password", open = !form.complaint("current").isEmpty() || !form.complaint("password").isEmpty(), content = @`
       <form class="inside" method="post" action="/account/password">
         <input hidden autocomplete="username" value="${member.email().get()}">
         @template.group.people.input(form = form, name = "current", label = "Current password", fill = "current-password")
@@ -42,7 +42,7 @@
         <div class="row"><button>Change it</button></div>
       </form>`)
       @endif
-      @template.platform.web.fold(
+      @template.platform.html.fold(
           title = "Tokens for scripts",
           note = view.tokens().isEmpty() ? "" : String.valueOf(view.tokens().size()),
           open = !view.token().isEmpty(),
@@ -53,12 +53,12 @@
         <div class="row"><button>Create a token</button></div>
       </form>
       @if(!view.tokens().isEmpty())@template.group.people.tickets(rows = view.tokens(), path = "/account/tokens")@endif`)
-      @template.platform.web.fold(title = "Sign out everywhere", content = @`
+      @template.platform.html.fold(title = "Sign out everywhere", content = @`
       <form class="inside" method="post" action="/account/sign-out-everywhere">
         <p>This signs out every browser, and withdraws your tokens.</p>
         <div class="row"><button>Sign out everywhere</button></div>
       </form>`)
-      @template.platform.web.fold(title = "Leave the group", content = @`
+      @template.platform.html.fold(title = "Leave the group", content = @`
       <form class="inside" method="post" action="/account/delete">
         <p>This deletes your account and your journal for good. <a href="/export.json" download>Download your data</a> first to keep practicing on your own computer.</p>
         <div class="field"><label for="confirmation">Type “${member.name()}” to confirm</label><input type="text" id="confirmation" name="confirmation" autocomplete="off" required></div>

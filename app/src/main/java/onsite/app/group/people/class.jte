@@ -58,7 +58,7 @@
   @endif
   <div class="folds">
     @if(!view.others().isEmpty())
-    @template.platform.web.fold(title = "Add people from the group", content = @`
+    @template.platform.html.fold(title = "Add people from the group", content = @`
     <form class="inside" method="post" action="${path}/enroll">
       <fieldset class="choices"><legend>Not in this class</legend>
         @for(var member : view.others())<label><input type="checkbox" name="person" value="${member.id()}"> ${member.name()}</label>@endfor
@@ -66,12 +66,12 @@
       <div class="row"><button>Add to the class</button></div>
     </form>`)
     @endif
-    @template.platform.web.fold(title = "Rename the class", open = !view.form().complaint("name").isEmpty(), content = @`
+    @template.platform.html.fold(title = "Rename the class", open = !view.form().complaint("name").isEmpty(), content = @`
     <form class="inside" method="post" action="${path}/name">
       @template.group.people.input(form = view.form(), name = "name", label = "Class name", fill = "off")
       <div class="row"><button>Save</button></div>
     </form>`)
-    @template.platform.web.fold(title = "Delete the class", content = @`
+    @template.platform.html.fold(title = "Delete the class", content = @`
     <form class="inside" method="post" action="${path}/delete">
       <p>This deletes its assignments and unused invitations for good. Its members keep their accounts and their work.</p>
       <div class="field"><label for="confirmation">Type its name to confirm</label><input type="text" id="confirmation" name="confirmation" autocomplete="off" required></div>

@@ -28,7 +28,7 @@
   <section aria-labelledby="usage" class="stack">
     <div class="list-head"><h2 id="usage">Usage</h2></div>
     <form method="post" action="/language-model/limit" class="stack">
-      @template.platform.web.field(form = view.limit(), name = "limit", label = "Requests a day for each member", hint = "A round takes about 25.", length = 20)
+      @template.platform.html.field(form = view.limit(), name = "limit", label = "Requests a day for each member", hint = "A round takes about 25.", length = 20)
       <div class="row"><button>Set the limit</button></div>
     </form>
     @if(view.rows().isEmpty())

@@ -20,18 +20,18 @@
   </form>
   <div class="folds">
     @if(member.email().isPresent())
-    @template.platform.web.fold(title = "Correct the email", open = view.form().hasComplaints(), content = @`
+    @template.platform.html.fold(title = "Correct the email", open = view.form().hasComplaints(), content = @`
     <form class="inside" method="post" action="${path}/email">
       @template.group.people.input(form = view.form(), name = "email", label = "Email", fill = "off", hint = "The password stays the same.")
       <div class="row"><button>Change the email</button></div>
     </form>`)
-    @template.platform.web.fold(title = "Reset the password", content = @`
+    @template.platform.html.fold(title = "Reset the password", content = @`
     <form class="inside" method="post" action="${path}/reset">
       <p>You get a link where ${member.name()} can choose a new one. The old password works until then, but earlier links stop working.</p>
       <div class="row"><button>Create a link</button></div>
     </form>`)
     @endif
-    @template.platform.web.fold(title = "Remove from the group", content = @`
+    @template.platform.html.fold(title = "Remove from the group", content = @`
     <form class="inside" method="post" action="${path}/remove">
       <p>This deletes the account and its journal for good. Give ${member.name()} a chance to download their data first.</p>
       <div class="field"><label for="confirmation">Type their name to confirm</label><input type="text" id="confirmation" name="confirmation" autocomplete="off" required></div>

@@ -1,5 +1,5 @@
 @param onsite.app.platform.web.PageLayout chrome
-@param onsite.app.platform.web.Form view
+@param onsite.app.platform.html.Form view
 @template.platform.web.layout(chrome = chrome, content = @`
 <div class="page narrow sections accounts" data-once>
   <header>

@@ -1,4 +1,4 @@
-@param onsite.app.platform.web.Form form
+@param onsite.app.platform.html.Form form
 @param String label
 !{String complaint = form.complaint("names");}
 <div class="field">

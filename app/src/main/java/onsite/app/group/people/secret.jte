@@ -7,7 +7,7 @@
   <pre id="secret">${text}</pre>
   <p class="row">
     <button type="button" class="primary" data-copy="secret" autofocus>
-      ${onsite.app.platform.web.Icons.of("copy")}
+      ${onsite.app.platform.html.Icons.of("copy")}
       <span class="words">Copy</span>
     </button>
     <span class="hint-line">${hint}</span>

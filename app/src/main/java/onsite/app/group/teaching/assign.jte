@@ -20,10 +20,10 @@
   </p>
   <form method="post" action="/teaching/${view.type().word}" novalidate>
     <div class="fields">
-      @template.platform.web.field(form = view, name = "title", label = "Title (optional)", example = "Week 3", length = AssignmentForm.TITLE_MAX)
-      @template.platform.web.field(form = view, name = "due", label = "Due date", example = "Friday")
+      @template.platform.html.field(form = view, name = "title", label = "Title (optional)", example = "Week 3", length = AssignmentForm.TITLE_MAX)
+      @template.platform.html.field(form = view, name = "due", label = "Due date", example = "Friday")
       @if(!view.classrooms().isEmpty() || view.has("class"))
-      @template.platform.web.select(
+      @template.platform.html.select(
           form = view,
           name = "class",
           label = "Who gets it",
@@ -36,7 +36,7 @@
           `)
       @endif
       @if(view.type() != Type.LIST)
-      @template.platform.web.select(
+      @template.platform.html.select(
           form = view,
           name = "company",
           label = "Company",
@@ -45,17 +45,17 @@
             @for(var company : view.companies())
             <option value="${company.slug().text()}" selected="${company.slug().text().equals(view.value("company"))}">${company.name()}</option>
             @endfor`)
-      @template.platform.web.select(
+      @template.platform.html.select(
           form = view,
           name = "level",
           label = "Level",
           options = @`@for(var level : Level.values())<option value="${level.id()}" selected="${level.id().equals(view.value("level"))}">${level.label()}</option>@endfor`)
       @endif
       @if(view.type() == Type.PLAN)
-      @template.platform.web.field(form = view, name = "hours", label = "Hours per day", hint = "People who have set their own hours keep them.")
+      @template.platform.html.field(form = view, name = "hours", label = "Hours per day", hint = "People who have set their own hours keep them.")
       @endif
       @if(view.type() != Type.LOOP)
-      @template.platform.web.select(
+      @template.platform.html.select(
           form = view,
           name = "list",
           label = "List",

@@ -1,6 +1,6 @@
 @import onsite.app.group.teaching.MemberAssignmentsView
 @import onsite.app.platform.web.PageLayout
-@import onsite.app.platform.web.Icons
+@import onsite.app.platform.html.Icons
 @param PageLayout chrome
 @param MemberAssignmentsView view
 @template.platform.web.layout(chrome = chrome, content = @`
@@ -8,7 +8,7 @@
   <h1>Assignments</h1>
   <div class="stack wide">
     @if(view.assignments().isEmpty())
-    @template.platform.web.empty(title = "Nothing is assigned", text = "When a teacher assigns something, it shows up on Today.")
+    @template.platform.html.empty(title = "Nothing is assigned", text = "When a teacher assigns something, it shows up on Today.")
     @else
     <p class="muted">
       @if(view.shares())

@@ -6,7 +6,7 @@
   <h1>${view.assignment().title()}</h1>
   <p class="lead">@if(view.isPlan())People who use this plan keep the old date until they accept the new one.@else What people have done so far still counts.@endif</p>
   <form method="post" action="/teaching/${view.assignment().n()}/due" novalidate>
-    <div class="fields">@template.platform.web.field(form = view.form(), name = "due", label = "Due date", example = "Friday")</div>
+    <div class="fields">@template.platform.html.field(form = view.form(), name = "due", label = "Due date", example = "Friday")</div>
     <button class="primary big">Change the date</button>
   </form>
 </div>

@@ -7,7 +7,7 @@
   <p class="lead">${view.due()}. Late work counts, too. This list disappears 14 days after the due date.</p>
   <div class="stack wide">
     @if(view.rows().isEmpty())
-    @template.platform.web.empty(title = "Nobody has this assignment yet", text = "People show up here once they've joined.")
+    @template.platform.html.empty(title = "Nobody has this assignment yet", text = "People show up here once they've joined.")
     @else
     <table class="dense">
       <thead><tr><th scope="col">Name</th><th scope="col">Status</th></tr></thead>

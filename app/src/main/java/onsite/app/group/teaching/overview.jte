@@ -38,18 +38,18 @@
     </div>
   </section>
   @elseif(view.assignments().isEmpty())
-  @template.platform.web.panel(
+  @template.platform.html.panel(
       eyebrow = view.chosen().isPresent() ? "No assignments of its own" : view.group(),
       size = "whole",
       title = "Give your " + (view.chosen().isPresent() ? "class" : "group") + " something to do",
       text = "People see assignments on their Today page. If they agree, you see here where they get stuck.",
       actions = @`<a class="button primary big" href="/teaching/list${view.query()}">Assign exercises</a>`)
   @elseif(view.sharing() == 0)
-  <div class="whole">@template.platform.web.empty(
+  <div class="whole">@template.platform.html.empty(
       title = "Nobody shares with you yet",
       text = "Onsite asks each person on their Today page. Until somebody agrees, there's nothing to see here.")</div>
   @else
-  <div class="whole">@template.platform.web.empty(
+  <div class="whole">@template.platform.html.empty(
       title = "Nobody who shares with you is stuck",
       text = "When somebody is, this page names the exercise and the kind of mistake.")</div>
   @endif

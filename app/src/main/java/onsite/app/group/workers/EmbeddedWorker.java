@@ -2,7 +2,7 @@ package onsite.app.group.workers;
 
 import java.util.Optional;
 import java.util.function.Supplier;
-import onsite.app.platform.terminal.BadInputException;
+import onsite.app.platform.text.BadInputException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

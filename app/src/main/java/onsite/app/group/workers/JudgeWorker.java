@@ -28,7 +28,7 @@ import onsite.app.platform.submissions.ServerHeartbeatRegistry;
 import onsite.app.platform.submissions.ServerHeartbeatRegistry.Machine;
 import onsite.app.platform.submissions.SharedProgramRunner;
 import onsite.app.platform.submissions.SubmissionEvent;
-import onsite.app.platform.terminal.BadInputException;
+import onsite.app.platform.text.BadInputException;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
 import onsite.exercise.text.HumanFormat;

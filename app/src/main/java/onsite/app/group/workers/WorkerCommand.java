@@ -7,7 +7,7 @@ import onsite.app.platform.command.CommandContext;
 import onsite.app.platform.store.Store;
 import onsite.app.platform.submissions.Graders;
 import onsite.app.platform.submissions.SharedProgramRunner;
-import onsite.app.platform.terminal.BadInputException;
+import onsite.app.platform.text.BadInputException;
 import onsite.catalog.snapshot.LoadedContent;
 import onsite.exercise.Language;
 import org.jspecify.annotations.Nullable;

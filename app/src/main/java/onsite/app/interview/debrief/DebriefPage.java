@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Optional;
 import onsite.app.interview.mock.CandidateWork;
 import onsite.app.interview.mock.MockUserContext;
-import onsite.app.platform.context.DebriefParts;
+import onsite.app.platform.answers.DebriefParts;
+import onsite.app.platform.html.Html;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundState;
-import onsite.app.platform.web.Html;
 
 /// The view model of `debrief.jte`: a round's debrief, and a section for each exercise.
 ///
@@ -32,7 +32,7 @@ public record DebriefPage(
 
     private static Optional<Html> comparison(MockUserContext mock, RoundState round, RoundExerciseState item) {
         return mock.mocks()
-                .formats()
+                .roundKinds()
                 .script(item.plan())
                 .flatMap(script -> new CandidateWork(mock, round, item)
                         .judged().reversed().stream()

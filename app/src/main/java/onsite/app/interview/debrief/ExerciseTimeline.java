@@ -20,7 +20,7 @@ import onsite.app.interview.mock.CandidateWork;
 import onsite.app.interview.mock.CandidateWork.Judged;
 import onsite.app.interview.mock.CodeSnapshots;
 import onsite.app.interview.mock.MockUserContext;
-import onsite.app.platform.roundformats.FailingInputQuestion;
+import onsite.app.platform.roundkinds.FailingInputQuestion;
 import onsite.app.platform.rounds.ConversationLine;
 import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.RoundExerciseState;

@@ -4,9 +4,9 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.app.interview.mock.MockUserContext;
+import onsite.app.platform.report.SubmissionResultView.Evidence;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.store.StoredSubmission;
-import onsite.app.platform.submissions.SubmissionResultView.Evidence;
 
 /// The smallest known input that a submission failed on, cut to fit a debrief.
 ///

@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import onsite.app.interview.mock.MockUserContext;
-import onsite.app.platform.lessons.Lesson;
+import onsite.app.platform.html.ExerciseThumbnail;
 import onsite.app.platform.practice.LessonProgress;
-import onsite.app.platform.practice.Recommendation;
 import onsite.app.platform.registry.ExerciseRegistry;
-import onsite.app.platform.roundformats.RoundFormat;
+import onsite.app.platform.registry.Lesson;
+import onsite.app.platform.registry.Recommendation;
+import onsite.app.platform.roundkinds.RoundKind;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundState;
-import onsite.app.platform.web.ExerciseThumbnail;
 import onsite.debrief.Habit;
 import onsite.exercise.Difficulty;
 import onsite.exercise.ExerciseId;
@@ -97,14 +97,14 @@ final class NextStep {
     }
 
     private Optional<Recommendation> anotherRound(Optional<Habit> habit) {
-        List<RoundFormat> formats = mock.mocks().formats().menu().stream()
-                .filter(format -> format.countsAs() == round.plan().type() && !format.isAssessment())
+        List<RoundKind> roundKinds = mock.mocks().roundKinds().menu().stream()
+                .filter(kind -> kind.countsAs() == round.plan().type() && !kind.isAssessment())
                 .toList();
-        return formats.stream()
-                .filter(format ->
-                        round.items().stream().anyMatch(item -> item.exercise().is(format.exerciseKind())))
+        return roundKinds.stream()
+                .filter(kind ->
+                        round.items().stream().anyMatch(item -> item.exercise().is(kind.exerciseKind())))
                 .findFirst()
-                .map(format -> new Recommendation(
+                .map(kind -> new Recommendation(
                         Optional.empty(),
                         "Another round, on a new question",
                         habit.map(it -> goal(it) + " " + it.drill()).orElse(""),
@@ -112,7 +112,7 @@ final class NextStep {
                         round.plan().minutes(),
                         "",
                         "Start",
-                        "/mocks/ready?type=" + format.id(),
+                        "/mocks/ready?type=" + kind.id(),
                         Optional.empty(),
                         false));
     }

@@ -9,14 +9,14 @@ import java.util.stream.Collectors;
 import onsite.app.interview.conversation.InterviewConversation;
 import onsite.app.interview.feedback.FriendGrade;
 import onsite.app.interview.mock.MockUserContext;
+import onsite.app.platform.answers.DebriefView;
+import onsite.app.platform.answers.DebriefView.Link;
 import onsite.app.platform.answers.Subject;
-import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.registry.ExerciseRegistry;
-import onsite.app.platform.rounds.DebriefView;
-import onsite.app.platform.rounds.DebriefView.Link;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.rounds.TimedStagesAttempt;
+import onsite.app.platform.text.Refusals;
 import onsite.catalog.interview.Bar;
 import onsite.coach.mock.RoundResult;
 import onsite.debrief.Debrief;
@@ -56,7 +56,7 @@ public record RoundDebrief(MockUserContext mock, RoundState round, RoundResult r
     /// What a yes is, for each kind of question that it has.
     public String bar() {
         List<Bar> bars = round.gradedItems().stream()
-                .map(item -> mock.mocks().formats().bar(item.plan()))
+                .map(item -> mock.mocks().roundKinds().bar(item.plan()))
                 .distinct()
                 .toList();
         String text = bars.stream().map(mock.app().interview()::bar).collect(Collectors.joining("\n\n"));

@@ -1,15 +1,15 @@
 @param onsite.app.platform.web.PageLayout chrome
 @param onsite.app.interview.debrief.AssessmentDebrief view
 !{var round = view.round(); var unsolved = view.unsolved();}
-@template.platform.rounds.debrief(
+@template.platform.answers.debrief(
     chrome = chrome,
     view = view.debrief(),
     parts = view.parts(),
     next = @`
       @if(view.onward().isPresent())
-      @template.platform.rounds.onward(address = view.onward().get())
+      @template.platform.answers.onward(address = view.onward().get())
       @elseif(unsolved.isPresent())
-      @template.platform.web.panel(
+      @template.platform.html.panel(
           eyebrow = "Up next",
           size = "small",
           title = unsolved.get().name(),
@@ -30,7 +30,7 @@
       @endfor
     `,
     more = @`
-      @template.platform.rounds.fold(title = "How the tests count", content = @`
+      @template.platform.answers.fold(title = "How the tests count", content = @`
         <p>
           Each problem has hundreds of tests, and even a wrong answer passes many of them. So they count in groups: you earn a group if you pass all of its tests.
           Half of the groups have small inputs. If your code gets stuck on a test, Onsite stops it, and the later tests don't run.

@@ -2,13 +2,13 @@
 @param PageLayout chrome
 @param onsite.app.interview.debrief.DebriefPage view
 !{var debrief = view.debrief(); var round = debrief.round(); var sections = view.sections();}
-@template.platform.rounds.debrief(
+@template.platform.answers.debrief(
     chrome = chrome,
     view = debrief.view(),
     parts = view.parts(),
     next = @`
-  @if(debrief.onward().isPresent())@template.platform.rounds.onward(address = debrief.onward().get())
-  @elseif(view.parts().next().isPresent())@template.platform.practice.next(next = view.parts().next().get(), size = "small")@endif
+  @if(debrief.onward().isPresent())@template.platform.answers.onward(address = debrief.onward().get())
+  @elseif(view.parts().next().isPresent())@template.platform.registry.next(next = view.parts().next().get(), size = "small")@endif
 `, moment = @`
   @for(var section : sections)
     @if(section.canSave())
@@ -21,21 +21,21 @@
   @template.platform.answers.slot(chrome = chrome, subject = round.id().text())
 `, more = @`
   @for(var section : sections)
-    @template.platform.rounds.fold(
+    @template.platform.answers.fold(
         title = sections.size() > 1 ? section.name() + ": a strong answer" : "A strong answer",
         content = @`@template.interview.debrief.section(part = section)`)
   @endfor
   @for(var comparison : view.comparisons())
-    @template.platform.rounds.fold(title = "Your design and a good one", open = true, content = @`${comparison}`)
+    @template.platform.answers.fold(title = "Your design and a good one", open = true, content = @`${comparison}`)
   @endfor
   @if(debrief.failing().isPresent())
-    @template.platform.rounds.fold(title = "An input that your code failed on", content = @`
+    @template.platform.answers.fold(title = "An input that your code failed on", content = @`
       @template.interview.debrief.failed-test(test = debrief.failing().get())
     `)
   @endif
   @template.interview.debrief.help(help = debrief.help())
   @for(var attempt : debrief.stages())@for(int stage : attempt.numbers())
     !{var rework = attempt.rework(stage); String title = attempt.timing().noun() + " " + stage + ": what you changed";}
-    @if(rework.isPresent())@template.platform.rounds.fold(title = title, content = @`@template.platform.editor.changes(view = rework.get().diff(), label = title)`)@endif
+    @if(rework.isPresent())@template.platform.answers.fold(title = title, content = @`@template.platform.editor.changes(view = rework.get().diff(), label = title)`)@endif
   @endfor@endfor
 `)

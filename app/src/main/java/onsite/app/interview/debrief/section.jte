@@ -1,4 +1,4 @@
-@import onsite.app.platform.web.Markdown
+@import onsite.app.platform.html.Markdown
 @param onsite.app.interview.debrief.RoundDebriefSection part
 @if(part.example().isPresent())
   !{var example = part.example().get();}
@@ -7,15 +7,15 @@
     <div>
       <h3>A strong story, invented</h3>
       <p class="hint-line">It answers “${example.story().asks()}”</p>
-      @template.platform.stories.telling(pieces = example.strong())
+      @template.platform.answers.telling(pieces = example.strong())
     </div>
   </div>
-  @template.platform.stories.differences(story = example.story())
+  @template.platform.answers.differences(story = example.story())
   <p><a href="${example.address()}">See the same story told weakly</a></p>
   <h3>For your question, a strong answer covers</h3>
 @endif
 @if(part.example().isEmpty() && !part.yours().isBlank() && !part.strong().isEmpty())
-  @template.platform.rounds.compared(yours = part.yours(), strong = part.strong())
+  @template.platform.answers.compared(yours = part.yours(), strong = part.strong())
 @else
   <ul class="plain-list">@for(String line : part.strong())<li>${line}</li>@endfor</ul>
 @endif

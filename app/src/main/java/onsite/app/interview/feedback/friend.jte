@@ -1,4 +1,4 @@
-@import onsite.app.platform.web.Markdown
+@import onsite.app.platform.html.Markdown
 @param onsite.app.platform.web.PageLayout chrome
 @param onsite.app.platform.answers.Subject view
 !{var round = view.round(); var entries = round.timeline().entries();}
@@ -18,7 +18,7 @@
     @template.interview.feedback.lines(timeline = round.timeline(), candidate = "Candidate")
   </section>
   @template.interview.feedback.facts(facts = round.measured().facts())
-  <form method="post" action="${onsite.app.platform.rounds.FeedbackLink.address(view.key())}/friend" class="stack wide" data-once>
+  <form method="post" action="${onsite.app.platform.answers.FeedbackLink.address(view.key())}/friend" class="stack wide" data-once>
     <input type="hidden" name="version" value="${round.digest()}">
     @for(int i = 0; i < round.claims().size(); i++)
       <div class="stack">

@@ -11,7 +11,7 @@
   @template.interview.feedback.text(view = view)
   @template.interview.feedback.coach(view = view)
   <div class="folds">
-    @template.platform.rounds.fold(
+    @template.platform.answers.fold(
         title = "What you said",
         id = "conversation",
         content = @`@template.interview.feedback.lines(timeline = view.subject().round().timeline())`)

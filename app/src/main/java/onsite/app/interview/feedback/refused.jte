@@ -1,6 +1,6 @@
 @param onsite.app.platform.web.PageLayout chrome
 @param onsite.app.interview.feedback.FeedbackPages.Refused view
-!{String forms = onsite.app.platform.rounds.FeedbackLink.address(view.subject().key());}
+!{String forms = onsite.app.platform.answers.FeedbackLink.address(view.subject().key());}
 @template.platform.web.layout(chrome = chrome, content = @`
 <div class="page narrow sections" data-reloads="${forms}">
   <header>

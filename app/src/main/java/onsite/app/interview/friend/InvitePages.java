@@ -8,10 +8,10 @@ import java.util.Objects;
 import java.util.Optional;
 import onsite.app.interview.mock.MockHomeView;
 import onsite.app.interview.mock.MockUserContext;
-import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.rounds.RoundPlan;
 import onsite.app.platform.store.SessionId;
 import onsite.app.platform.text.RecordJson;
+import onsite.app.platform.text.Refusals;
 import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.Member;
 import onsite.app.platform.web.PageLayout.Section;
@@ -102,7 +102,7 @@ record InvitePages(SharedRoundAccess rounds) implements Routes {
         RoundPlan plan = problem(context.formParam("problem"))
                 .map(problem -> RoundPlan.single(problem.slug(), MINUTES))
                 .orElseGet(() -> mock.draws()
-                        .withFriend(mock.mocks().format((design ? RoundType.DESIGN : RoundType.CODING).id())));
+                        .withFriend(mock.mocks().kind((design ? RoundType.DESIGN : RoundType.CODING).id())));
         SessionId id = SessionId.next(rounds.app().random());
         rounds.links()
                 .add(

@@ -10,9 +10,6 @@ import onsite.app.interview.mock.MockContext;
 import onsite.app.interview.mock.MockSessionService;
 import onsite.app.interview.mock.MockUserContext;
 import onsite.app.platform.context.AppContext;
-import onsite.app.platform.refusal.RefusalException;
-import onsite.app.platform.refusal.RefusalReason;
-import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.rounds.MockEvent;
 import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.MockEventLog.Event;
@@ -22,6 +19,9 @@ import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.store.Journal;
 import onsite.app.platform.store.SessionId;
 import onsite.app.platform.text.RecordJson;
+import onsite.app.platform.text.RefusalException;
+import onsite.app.platform.text.RefusalReason;
+import onsite.app.platform.text.Refusals;
 
 /// Access control for rounds with a friend: who gets in, and in which role. All state is in the database, so any server
 /// can handle any request.

@@ -5,9 +5,9 @@ import java.util.Optional;
 import onsite.app.interview.mock.MockHomeView;
 import onsite.app.interview.mock.RoundTimer;
 import onsite.app.platform.drawing.DesignCanvas;
-import onsite.app.platform.submissions.ProblemStatement;
-import onsite.app.platform.submissions.SubmissionResultView;
-import onsite.app.platform.web.Html;
+import onsite.app.platform.html.Html;
+import onsite.app.platform.report.ProblemStatement;
+import onsite.app.platform.report.SubmissionResultView;
 import onsite.debrief.Fact;
 import onsite.exercise.Language;
 

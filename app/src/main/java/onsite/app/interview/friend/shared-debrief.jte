@@ -1,5 +1,5 @@
 @import onsite.app.platform.web.PageLayout
-@import onsite.app.platform.web.Icons
+@import onsite.app.platform.html.Icons
 @param PageLayout chrome
 @param onsite.app.interview.friend.SharedRoundView.Debrief view
 !{var seat = view.seat(); var access = view.access();}
@@ -17,7 +17,7 @@
     <p class="notice bad" id="trouble" role="alert" hidden></p>
     <div class="folds">
       @if(view.bar().isPresent())
-      @template.platform.rounds.fold(
+      @template.platform.answers.fold(
           title = view.graded() ? "Add a note" : "Grade the round",
           id = "grading",
           open = !view.graded(),
@@ -31,13 +31,13 @@
       </form>
       `)
       @endif
-      @template.platform.rounds.fold(title = view.design() ? "The drawing" : "The code", open = !seat.interviews(), content = @`
+      @template.platform.answers.fold(title = view.design() ? "The drawing" : "The code", open = !seat.interviews(), content = @`
       <div id="work" data-follows>
         @if(view.picture().isPresent())@template.platform.drawing.canvas(canvas = view.picture().get())@endif
         <pre class="value" tabindex="0" role="group" aria-label="The shared text">${view.work()}</pre>
       </div>
       `)
-      @template.platform.rounds.fold(title = "A strong answer", content = @`
+      @template.platform.answers.fold(title = "A strong answer", content = @`
       <ul class="plain-list">@for(String line : view.strong())<li>${line}</li>@endfor</ul>
       @if(!view.followUps().isEmpty())
       <h2>Follow-up questions</h2>

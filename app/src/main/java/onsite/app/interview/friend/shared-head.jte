@@ -1,4 +1,4 @@
-@import onsite.app.platform.web.Icons
+@import onsite.app.platform.html.Icons
 @param onsite.app.interview.friend.SharedRoundView view
 !{var seat = view.seat(); boolean running = seat.phase().equals("running");}
 <header class="top" id="session-head" data-follows>

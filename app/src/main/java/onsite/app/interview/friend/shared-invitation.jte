@@ -1,5 +1,5 @@
 @import onsite.app.platform.web.PageLayout
-@import onsite.app.platform.web.Icons
+@import onsite.app.platform.html.Icons
 @param PageLayout chrome
 @param onsite.app.interview.friend.SharedRoundView.Invitation view
 !{var seat = view.seat(); var access = view.access(); boolean over = seat.phase().equals("called-off");}

@@ -1,5 +1,5 @@
 <%-- Hints, answers or follow-ups, each with a button that shows it to the candidate. --%>
-@import onsite.app.platform.web.Icons
+@import onsite.app.platform.html.Icons
 @param onsite.app.interview.friend.SharedRoundView.Seat seat
 @param java.util.List<onsite.app.interview.friend.SharedRoundView.Prompt> prompts
 @param String what

@@ -1,5 +1,5 @@
 @import onsite.app.platform.web.PageLayout
-@import onsite.app.platform.web.Icons
+@import onsite.app.platform.html.Icons
 @import onsite.app.interview.friend.SharedDiagramRoutes
 
 @param PageLayout chrome
@@ -7,7 +7,7 @@
 !{var seat = view.seat(); boolean running = seat.phase().equals("running"); boolean coding = !view.languages().isEmpty();}
 !{gg.jte.Content task = @`
   @if(view.task().get().statement().isPresent())
-    <div class="blocks">@template.platform.submissions.blocks(statement = view.task().get().statement().get())</div>
+    <div class="blocks">@template.platform.report.statement(statement = view.task().get().statement().get())</div>
   @else
     <div class="prose">${view.task().get().asks()}</div>
   @endif
@@ -87,7 +87,7 @@
     <div class="output" id="runs" data-follows data-code="${view.judgedCode().orElse(null)}" data-pending="${view.result().filter(it -> it.pending()).isPresent() ? "verdict" : null}">
       @if(view.result().isPresent())
         @if(view.result().get().verdict().isPresent())
-          @template.platform.submissions.result(result = view.result().get())
+          @template.platform.report.result(result = view.result().get())
         @else
           <p><span class="verdict v-wait">${Icons.of("circle-dashed")}Running</span></p>
         @endif

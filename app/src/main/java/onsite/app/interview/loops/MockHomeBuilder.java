@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import onsite.app.interview.mock.MockHomeView;
 import onsite.app.interview.mock.MockUserContext;
 import onsite.app.interview.mock.RoundExercisePicker;
-import onsite.app.platform.roundformats.RoundFormat;
+import onsite.app.platform.roundkinds.RoundKind;
 import onsite.app.platform.rounds.UnfinishedMocks;
 import onsite.app.platform.schedule.UpcomingInterview;
 import onsite.app.platform.web.FormParams;
@@ -36,7 +36,7 @@ record MockHomeBuilder(MockUserContext mock) {
                 .map(Slug::new)
                 .flatMap(mock.user().interviews()::company);
         List<UpcomingInterview> ahead = mock.user().interviews().ahead();
-        List<RoundFormat> needed = needed();
+        List<RoundKind> needed = needed();
         Set<Slug> own = ahead.stream()
                 .flatMap(each -> each.company().stream())
                 .map(Company::slug)
@@ -44,12 +44,12 @@ record MockHomeBuilder(MockUserContext mock) {
         List<Company> companies = mock.user().interviews().companies();
         return new MockHomeView(
                 needed.stream().map(this::choice).toList(),
-                mock.mocks().formats().menu().stream()
-                        .filter(format -> !needed.contains(format))
+                mock.mocks().roundKinds().menu().stream()
+                        .filter(kind -> !needed.contains(kind))
                         .map(this::choice)
                         .toList(),
                 FormParams.query(context, "round")
-                        .flatMap(mock.mocks().formats()::named)
+                        .flatMap(mock.mocks().roundKinds()::named)
                         .map(this::choice),
                 unfinished(asked),
                 offer(asked, ahead),
@@ -67,18 +67,18 @@ record MockHomeBuilder(MockUserContext mock) {
                 past(context));
     }
 
-    /// The formats of the rounds ahead; without any, those of a typical onsite.
-    private List<RoundFormat> needed() {
+    /// The kinds of the rounds ahead; without any, those of a typical onsite.
+    private List<RoundKind> needed() {
         List<Round> rounds = mock.user().interviews().rounds();
         return (rounds.isEmpty() ? Round.typical(LoopPhase.ONSITE) : rounds)
                 .stream()
-                        .flatMap(round -> mock.mocks().formats().holding(round).stream())
+                        .flatMap(round -> mock.mocks().roundKinds().holding(round).stream())
                         .distinct()
                         .toList();
     }
 
-    MockHomeView.Choice choice(RoundFormat format) {
-        return new MockHomeView.Choice(format, mock.draws().expected(format));
+    MockHomeView.Choice choice(RoundKind kind) {
+        return new MockHomeView.Choice(kind, mock.draws().expected(kind));
     }
 
     /// The next interview, at the company that the address asks for, if any.

@@ -13,16 +13,16 @@ import onsite.app.interview.mock.MockFormFields;
 import onsite.app.interview.mock.MockHomeView;
 import onsite.app.interview.mock.MockUserContext;
 import onsite.app.interview.mock.RoundExercisePicker;
+import onsite.app.platform.answers.DebriefView;
 import onsite.app.platform.answers.QuestionFinder;
-import onsite.app.platform.pasted.PastedQuestion;
-import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.registry.ExerciseRegistry;
-import onsite.app.platform.roundformats.RoundFormat;
-import onsite.app.platform.rounds.DebriefView;
+import onsite.app.platform.registry.PastedQuestion;
+import onsite.app.platform.roundkinds.RoundKind;
 import onsite.app.platform.rounds.InterviewLoopState;
 import onsite.app.platform.rounds.RoundPlan;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.store.SessionId;
+import onsite.app.platform.text.Refusals;
 import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.app.platform.web.RepeatedForms;
@@ -101,7 +101,7 @@ public record MockPages(MockContext mocks) implements Routes {
 
     /// The page before a single round, whose clock isn't running yet.
     private void ready(MockUserContext mock, Context context) {
-        RoundFormat format = mocks.format(FormParams.query(context, "type").orElse(RoundType.CODING.id()));
+        RoundKind kind = mocks.kind(FormParams.query(context, "type").orElse(RoundType.CODING.id()));
         mocks.app()
                 .show(
                         context,
@@ -109,8 +109,8 @@ public record MockPages(MockContext mocks) implements Routes {
                         "Mock round",
                         Section.MOCK,
                         new ReadyView(
-                                new MockHomeBuilder(mock).choice(format),
-                                mock.draws().choices(format)));
+                                new MockHomeBuilder(mock).choice(kind),
+                                mock.draws().choices(kind)));
     }
 
     /// Starts a round on a question that the candidate brought.
@@ -178,10 +178,10 @@ public record MockPages(MockContext mocks) implements Routes {
             return;
         }
         String type = MockFormFields.text(context, "type");
-        RoundFormat format = mocks.format(type.isEmpty() ? RoundType.BEHAVIORAL.id() : type);
+        RoundKind kind = mocks.kind(type.isEmpty() ? RoundType.BEHAVIORAL.id() : type);
         String choice = FormParams.field(context, "choice");
         RoundPlan plan =
-                choice.isEmpty() ? mock.draws().single(format) : mock.draws().chosen(format, choice);
+                choice.isEmpty() ? mock.draws().single(kind) : mock.draws().chosen(kind, choice);
         enter(mock, context, mock.sessions().begin(plan));
     }
 

@@ -1,7 +1,7 @@
 @param java.util.List<onsite.app.interview.mock.MockHomeView.Choice> choices
 @for(var choice : choices)
 <li>
-  <button class="link" name="type" value="${choice.format().id()}">${choice.format().label()}</button>
+  <button class="link" name="type" value="${choice.kind().id()}">${choice.kind().label()}</button>
   <span>${choice.length()}</span>
 </li>
 @endfor

@@ -1,5 +1,5 @@
 @import onsite.app.platform.web.PageLayout
-@import onsite.app.platform.web.Icons
+@import onsite.app.platform.html.Icons
 @import onsite.app.interview.loops.LoopView
 @param PageLayout chrome
 @param LoopView view
@@ -15,12 +15,12 @@
     @endif
     @if(current.isPresent())
     !{var next = current.get();}
-    @template.platform.web.panel(
+    @template.platform.html.panel(
         eyebrow = "Up next",
         note = next.minutes() + " min",
         size = "low",
         title = next.name(),
-        sketch = onsite.app.platform.web.ExerciseThumbnail.named("mock"),
+        sketch = onsite.app.platform.html.ExerciseThumbnail.named("mock"),
         text = next.action().equals("Start") ? "The clock starts right away." : "",
         actions = @`
           <form method="post" action="/mocks/${view.loop().id().text()}/rounds/${next.number()}">

@@ -1,5 +1,5 @@
 @import onsite.app.platform.web.PageLayout
-@import onsite.app.platform.web.ExerciseThumbnail
+@import onsite.app.platform.html.ExerciseThumbnail
 @import onsite.app.interview.mock.MockHomeView
 @param PageLayout chrome
 @param MockHomeView view
@@ -7,16 +7,16 @@
 <div class="page beside">
   <h1 class="unseen">Mock interviews</h1>
   @if(view.round().isPresent())
-  @template.platform.web.panel(
+  @template.platform.html.panel(
       eyebrow = "From your plan",
-      title = "Mock round: " + view.round().get().format().label(),
+      title = "Mock round: " + view.round().get().kind().label(),
       note = view.round().get().length(),
       text = "The clock starts when you do.",
       sketch = ExerciseThumbnail.named("mock"),
-      actions = @`<form action="/mocks/ready"><button class="primary big" name="type" value="${view.round().get().format().id()}">Start</button></form>`)
+      actions = @`<form action="/mocks/ready"><button class="primary big" name="type" value="${view.round().get().kind().id()}">Start</button></form>`)
   @elseif(view.open().isPresent())
   !{var open = view.open().get();}
-  @template.platform.web.panel(
+  @template.platform.html.panel(
       eyebrow = "Up next",
       note = open.state(),
       title = open.title(),
@@ -25,7 +25,7 @@
       actions = @`<a class="button primary big" href="${open.address()}">Continue</a>`)
   @elseif(view.offer().isPresent())
   !{var mine = view.offer().get();}
-  @template.platform.web.panel(
+  @template.platform.html.panel(
       eyebrow = view.past().isEmpty() ? "Start here" : "Up next",
       note = mine.length(),
       title = mine.name(),
@@ -41,7 +41,7 @@
         </form>
         <a class="or" href="#other-companies">Pick another company</a>`)
   @else
-  @template.platform.web.empty(title = "No companies", text = "The content folder has no companies.", action = "See what's wrong", address = "/setup")
+  @template.platform.html.empty(title = "No companies", text = "The content folder has no companies.", action = "See what's wrong", address = "/setup")
   @endif
   <aside aria-labelledby="short">
     <h2 id="short">Just one round</h2>
@@ -69,7 +69,7 @@
     <details class="more" id="older" open="${older.requested()}">
       <summary>${older.total()} older</summary>
       @template.interview.mock.past(lines = older.items())
-      @template.platform.web.pager(links = older.links(), name = "Your debriefs")
+      @template.platform.html.pager(links = older.links(), name = "Your debriefs")
     </details>
     @endif
   </section>

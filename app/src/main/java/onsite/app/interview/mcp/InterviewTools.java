@@ -16,16 +16,16 @@ import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import onsite.app.platform.command.LocalServerClient;
-import onsite.app.platform.pasted.PastedProblems;
-import onsite.app.platform.roundformats.RoundFormats;
-import onsite.app.platform.terminal.BadInputException;
+import onsite.app.platform.registry.PastedProblems;
+import onsite.app.platform.roundkinds.RoundKinds;
+import onsite.app.platform.text.BadInputException;
 import onsite.exercise.KebabCaseEnum;
 import onsite.exercise.Language;
 import onsite.exercise.interview.Level;
 
 /// The tools and the prompt of `onsite mcp`.
 record InterviewTools(
-        RoundFormats formats,
+        RoundKinds roundKinds,
         RemoteInterview interview,
         RemoteTutor tutor,
         LocalServerClient server,
@@ -74,7 +74,7 @@ record InterviewTools(
 
     private SyncToolSpecification startTool() {
         List<String> kinds = new ArrayList<>(List.of("loop"));
-        kinds.addAll(formats.idsOverMcp());
+        kinds.addAll(roundKinds.idsOverMcp());
         Map<String, Object> properties = Map.ofEntries(
                 Map.entry(
                         "kind",

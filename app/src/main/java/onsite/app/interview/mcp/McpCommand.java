@@ -11,10 +11,10 @@ import java.util.concurrent.CompletableFuture;
 import onsite.app.platform.command.CommandContext;
 import onsite.app.platform.command.LocalServerClient;
 import onsite.app.platform.command.RunningServerInfo;
+import onsite.app.platform.command.Version;
 import onsite.app.platform.context.Feature;
-import onsite.app.platform.setup.Version;
 import onsite.app.platform.store.DataFolder;
-import onsite.app.platform.terminal.BadInputException;
+import onsite.app.platform.text.BadInputException;
 import picocli.CommandLine.Command;
 
 @Command(name = "mcp", description = "Lets your AI assistant hold an interview. Setup shows how to connect it.")
@@ -33,7 +33,7 @@ public record McpCommand(CommandContext context, InputStream in) implements Runn
                         .orElseThrow(() -> new BadInputException("Onsite isn't running with the data in "
                                 + home.directory() + ". Ask the candidate to start it with ./onsite.")));
         var tools = new InterviewTools(
-                Feature.formats(context.features()),
+                Feature.roundKinds(context.features()),
                 new RemoteInterview(onsite),
                 new RemoteTutor(onsite),
                 onsite,

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import onsite.app.interview.mcp.RoundBriefing.Kind;
 import onsite.app.platform.command.LocalServerClient;
 import onsite.app.platform.store.SessionId;
-import onsite.app.platform.terminal.BadInputException;
+import onsite.app.platform.text.BadInputException;
 import onsite.app.platform.text.RecordJson;
 
 /// Carries out an assistant's tool calls on the running server, and returns what's new as text. Thread-safe.

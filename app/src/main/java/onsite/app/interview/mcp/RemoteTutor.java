@@ -5,7 +5,7 @@ import java.util.Map;
 import onsite.app.interview.tutor.TutorRoutes;
 import onsite.app.platform.command.LocalServerClient;
 import onsite.app.platform.registry.ExerciseRegistry;
-import onsite.app.platform.terminal.BadInputException;
+import onsite.app.platform.text.BadInputException;
 import onsite.exercise.ExerciseId;
 
 /// Lets an app's model be the tutor.

@@ -8,9 +8,9 @@ import onsite.app.interview.mcp.RoundBriefing.Kind;
 import onsite.app.interview.mock.MockContext;
 import onsite.app.interview.room.InterviewSnapshot;
 import onsite.app.platform.context.UserContext;
-import onsite.app.platform.context.Workspace;
 import onsite.app.platform.registry.ExerciseRegistry;
-import onsite.app.platform.roundformats.Room;
+import onsite.app.platform.roundkinds.Room;
+import onsite.app.platform.roundkinds.Workspace;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.store.DraftKey;
@@ -84,7 +84,7 @@ record RoundBriefer(MockContext mocks, UserContext user, RoundState round, Strin
             return briefing(
                     Kind.CODING, round.address(), setup(interviewer, actions), lines, interviewer.now() + offer);
         }
-        boolean isScripted = mocks.formats().script(item.plan()).isPresent();
+        boolean isScripted = mocks.roundKinds().script(item.plan()).isPresent();
         return briefing(
                 isScripted ? Kind.SCRIPTED : Kind.QUESTION,
                 round.address(),
@@ -99,7 +99,7 @@ record RoundBriefer(MockContext mocks, UserContext user, RoundState round, Strin
     }
 
     private String browserActions(RoundExerciseState item) {
-        String where = mocks.formats().room(item.plan()) instanceof Room.OwnPage page
+        String where = mocks.roundKinds().room(item.plan()) instanceof Room.OwnPage page
                 ? """
             Ask the candidate to open that page now, and to press "%s": they work there, and talk to you here. \
             They have to finish on that page before you call end_round.""".formatted(page.button())

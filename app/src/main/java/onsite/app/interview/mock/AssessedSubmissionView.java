@@ -2,10 +2,10 @@ package onsite.app.interview.mock;
 
 import java.util.List;
 import java.util.Optional;
+import onsite.app.platform.report.ResultViewBuilder;
+import onsite.app.platform.report.SubmissionResultView;
+import onsite.app.platform.report.VerdictBadge;
 import onsite.app.platform.store.StoredSubmission;
-import onsite.app.platform.submissions.ResultViewBuilder;
-import onsite.app.platform.submissions.SubmissionResultView;
-import onsite.app.platform.submissions.VerdictBadge;
 import onsite.coach.mock.TestGroups;
 import onsite.exercise.Judgement;
 import onsite.exercise.Problem;

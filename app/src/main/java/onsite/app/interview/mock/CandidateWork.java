@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import onsite.app.platform.context.Workspace;
+import onsite.app.platform.roundkinds.Workspace;
 import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundScorer;
@@ -56,10 +56,6 @@ public record CandidateWork(MockUserContext mock, RoundState round, RoundExercis
 
     Optional<Workspace.InEditor> editor() {
         return workspace().filter(Workspace.InEditor.class::isInstance).map(Workspace.InEditor.class::cast);
-    }
-
-    public boolean isLastStage() {
-        return workspace().map(it -> it.stage() == it.stages()).orElse(true);
     }
 
     /// For each stage after the first, the sequence number of the event that its beginning follows.
@@ -263,7 +259,11 @@ public record CandidateWork(MockUserContext mock, RoundState round, RoundExercis
                 yield new WorkCheck.Fails("That won't run as it is." + where, RoundScorer.reason(judgement), false);
             }
             default ->
-                mock.mocks().formats().script(item.plan()).orElseThrow().describe(code, judgement, mock.content(item));
+                mock.mocks()
+                        .roundKinds()
+                        .script(item.plan())
+                        .orElseThrow()
+                        .describe(code, judgement, mock.content(item));
         };
     }
 }

@@ -10,14 +10,14 @@ import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.Feature;
 import onsite.app.platform.context.PerPersonCache;
 import onsite.app.platform.context.UserContext;
-import onsite.app.platform.refusal.Refusals;
-import onsite.app.platform.roundformats.RoundFormat;
-import onsite.app.platform.roundformats.RoundFormats;
+import onsite.app.platform.roundkinds.RoundKind;
+import onsite.app.platform.roundkinds.RoundKinds;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.store.SubmissionId;
 import onsite.app.platform.submissions.SubmissionEvent;
 import onsite.app.platform.text.DisplaySanitizer;
+import onsite.app.platform.text.Refusals;
 import onsite.exercise.Language;
 import onsite.exercise.interview.RoundOutline;
 import onsite.exercise.interview.RoundType;
@@ -28,7 +28,7 @@ import onsite.exercise.interview.RoundType;
 public record MockContext(
         AppContext app,
         List<Feature> features,
-        RoundFormats formats,
+        RoundKinds roundKinds,
         PerPersonCache<MockSessionService> sessions,
 
         DraftJudge drafts,
@@ -50,13 +50,14 @@ public record MockContext(
         return new MockUserContext(this, user, sessions.of(user));
     }
 
-    /// Rejects the request if no format has this id.
-    public RoundFormat format(String id) {
-        return formats.named(id)
+    /// Rejects the request if no kind has this id.
+    public RoundKind kind(String id) {
+        return roundKinds
+                .named(id)
                 .orElseThrow(() -> Refusals.invalid(
                         "No such round",
                         "There's no round called " + DisplaySanitizer.quoted(id) + ". Choose from: "
-                                + String.join(", ", formats.ids()) + "."));
+                                + String.join(", ", roundKinds.ids()) + "."));
     }
 
     public Optional<RoundOutline> outline(RoundType type) {

@@ -2,8 +2,8 @@ package onsite.app.interview.mock;
 
 import io.javalin.http.Context;
 import java.util.Optional;
-import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.rounds.RoundExerciseState;
+import onsite.app.platform.text.Refusals;
 import onsite.app.platform.web.FormParams;
 import onsite.exercise.Language;
 import onsite.exercise.Submission;

@@ -3,9 +3,9 @@ package onsite.app.interview.mock;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import onsite.app.platform.roundformats.RoundFormat;
+import onsite.app.platform.html.FormattedTime;
+import onsite.app.platform.roundkinds.RoundKind;
 import onsite.app.platform.rounds.UnfinishedMocks;
-import onsite.app.platform.web.FormattedTime;
 import onsite.exercise.interview.Company;
 import onsite.exercise.interview.Level;
 import onsite.exercise.interview.LoopPhase;
@@ -42,11 +42,11 @@ public record MockHomeView(
     /// A single round.
     ///
     /// @param expected the round of the next interview that has one
-    public record Choice(RoundFormat format, Optional<Round> expected) {
+    public record Choice(RoundKind kind, Optional<Round> expected) {
         /// Such as `45 min`.
         public String length() {
             return expected.map(round -> round.minutes() + " min")
-                    .orElse(format.length().label());
+                    .orElse(kind.length().label());
         }
     }
 

@@ -7,20 +7,20 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import onsite.app.platform.answers.QuestionFinder;
+import onsite.app.platform.answers.StoryEntries;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
-import onsite.app.platform.context.Workspace;
-import onsite.app.platform.pasted.PastedDesign;
-import onsite.app.platform.refusal.Refusals;
+import onsite.app.platform.lifecycle.RetiredPages;
 import onsite.app.platform.registry.ExerciseRegistry;
-import onsite.app.platform.retired.RetiredPages;
-import onsite.app.platform.roundformats.Room;
-import onsite.app.platform.roundformats.RoundFormat;
+import onsite.app.platform.registry.PastedDesign;
+import onsite.app.platform.roundkinds.Room;
+import onsite.app.platform.roundkinds.RoundKind;
+import onsite.app.platform.roundkinds.Workspace;
 import onsite.app.platform.rounds.InterviewLoopState;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.store.SessionId;
-import onsite.app.platform.stories.StoryEntries;
+import onsite.app.platform.text.Refusals;
 import onsite.catalog.snapshot.LoadedContent;
 import onsite.debrief.Tool;
 import onsite.exercise.ExerciseId;
@@ -73,10 +73,10 @@ public record MockUserContext(MockContext mocks, UserContext user, MockSessionSe
     }
 
     public Optional<Room.OwnPage> ownPage(RoundExerciseState item) {
-        return mocks.formats().room(item.plan()) instanceof Room.OwnPage page ? Optional.of(page) : Optional.empty();
+        return mocks.roundKinds().room(item.plan()) instanceof Room.OwnPage page ? Optional.of(page) : Optional.empty();
     }
 
-    /// Empty if the item's format has no script, or its exercise no longer exists.
+    /// Empty if the item's kind has no script, or its exercise no longer exists.
     public Optional<Brief> brief(RoundState round, RoundExerciseState item) {
         Optional<Workspace> work = workspace(round, item);
         return brief(item, work.map(Workspace::stage).orElse(1), work.flatMap(Workspace::language));
@@ -88,7 +88,7 @@ public record MockUserContext(MockContext mocks, UserContext user, MockSessionSe
 
     private Optional<Brief> brief(RoundExerciseState item, int stage, Optional<Language> language) {
 
-        return mocks.formats()
+        return mocks.roundKinds()
                 .script(item.plan())
                 .flatMap(script -> script.brief(item.exercise(), stage, language.orElse(Language.JAVA), content(item)))
                 .map(brief -> item.plan().traced() ? brief.withoutRuns() : brief);
@@ -112,7 +112,7 @@ public record MockUserContext(MockContext mocks, UserContext user, MockSessionSe
 
     /// Those of the item's kind of round.
     public List<Tool> tools(RoundState round, RoundExerciseState item) {
-        return mocks.formats().tools(new RoundFormat.Sitting(round, item, workspace(round, item)));
+        return mocks.roundKinds().tools(new RoundKind.Sitting(round, item, workspace(round, item)));
     }
 
     /// Whether the interviewer belongs on this exercise's page right now. A paused round closes the shared editor.
@@ -175,21 +175,6 @@ public record MockUserContext(MockContext mocks, UserContext user, MockSessionSe
     /// The content, with the item's problem if that was pasted.
     public LoadedContent content(RoundExerciseState item) {
         return app().content().with(problem(item));
-    }
-
-    /// The source of the item's last submission.
-    public Optional<String> submitted(RoundExerciseState item) {
-        return item.submissions().reversed().stream()
-                .flatMap(sent -> user.journal().history().find(sent.id()).stream())
-                .map(stored -> String.join("\n", stored.submission().files().values()))
-                .findFirst();
-    }
-
-    /// The source of the item's most recently edited draft.
-    public Optional<String> draft(RoundState round, RoundExerciseState item) {
-        return sessions.codes(round, item).stream()
-                .findFirst()
-                .map(draft -> draft.text().source());
     }
 
     /// Empty unless the item is in the question bank.

@@ -13,16 +13,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.practice.PracticeSnapshot;
-import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.registry.ExerciseNote;
 import onsite.app.platform.registry.ExerciseRegistry;
-import onsite.app.platform.roundformats.ExerciseDraw;
-import onsite.app.platform.roundformats.RoundFormat;
+import onsite.app.platform.roundkinds.ExerciseDraw;
+import onsite.app.platform.roundkinds.RoundKind;
 import onsite.app.platform.rounds.RoundPlan;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.schedule.StoredInterviewTarget;
 import onsite.app.platform.schedule.UpcomingInterview;
 import onsite.app.platform.store.JournalEntry;
+import onsite.app.platform.text.Refusals;
 import onsite.catalog.interview.InterviewContent;
 import onsite.coach.mock.LoopRequest;
 import onsite.coach.mock.MockLoop;
@@ -144,49 +144,49 @@ public record RoundExercisePicker(InterviewContent content, UserContext user, Ra
     }
 
     /// A round outside a loop, as the next interview with such a round holds it.
-    public RoundPlan single(RoundFormat format) {
-        return nextWith(format)
-                .flatMap(next -> format.lastOf(next.rounds()).flatMap(round -> like(round, next.company(), format)))
-                .or(() -> format.lastOf(Round.typical(LoopPhase.ASSESSMENT))
+    public RoundPlan single(RoundKind kind) {
+        return nextWith(kind)
+                .flatMap(next -> kind.lastOf(next.rounds()).flatMap(round -> like(round, next.company(), kind)))
+                .or(() -> kind.lastOf(Round.typical(LoopPhase.ASSESSMENT))
                         .filter(Round::isAssessment)
-                        .flatMap(round -> like(round, Optional.empty(), format)))
-                .orElseGet(() -> withOneExercise(format))
-                .ofKind(format.id());
+                        .flatMap(round -> like(round, Optional.empty(), kind)))
+                .orElseGet(() -> withOneExercise(kind))
+                .ofKind(kind.id());
     }
 
     /// The exercises that a candidate can choose for a round, by name. A review draws its own programs.
-    public List<ExerciseInfo> choices(RoundFormat format) {
-        Stream<ExerciseInfo> ofKind = user.exercises().all(format.exerciseKind());
-        Stream<ExerciseInfo> eligible = switch (format.draw()) {
+    public List<ExerciseInfo> choices(RoundKind kind) {
+        Stream<ExerciseInfo> ofKind = user.exercises().all(kind.exerciseKind());
+        Stream<ExerciseInfo> eligible = switch (kind.draw()) {
             case ExerciseDraw.OfKind draw -> ofKind.filter(draw.eligible());
             case ExerciseDraw.InKnownLanguage _ -> ofKind;
             case ExerciseDraw.Chosen _ -> Stream.empty();
             case ExerciseDraw.ForRoundType _, ExerciseDraw.AsInLoop _ ->
-                askable().filter(each -> each.rounds().contains(format.countsAs()));
+                askable().filter(each -> each.rounds().contains(kind.countsAs()));
         };
-        return eligible.filter(each -> !format.isAssessment() && !each.id().isPasted())
+        return eligible.filter(each -> !kind.isAssessment() && !each.id().isPasted())
                 .sorted(Comparator.comparing(ExerciseInfo::name, String.CASE_INSENSITIVE_ORDER))
                 .toList();
     }
 
     /// A round on one of the [#choices]. Only a question's name gives it away, so that one is always practice.
-    public RoundPlan chosen(RoundFormat format, String id) {
-        ExerciseInfo exercise = choices(format).stream()
+    public RoundPlan chosen(RoundKind kind, String id) {
+        ExerciseInfo exercise = choices(kind).stream()
                 .filter(each -> each.id().text().equals(id))
                 .findFirst()
                 .orElseThrow(() -> Refusals.notFound("No such exercise", "This kind of round has no such exercise."));
-        RoundPlan plan = format.plan(exercise).ofKind(format.id());
+        RoundPlan plan = kind.plan(exercise).ofKind(kind.id());
         return exercise.id().is(ExerciseId.QUESTION) ? plan.asPicked() : plan;
     }
 
     /// The round that [#single] imitates; empty if no interview ahead has one.
-    public Optional<Round> expected(RoundFormat format) {
-        return nextWith(format).flatMap(next -> format.lastOf(next.rounds()));
+    public Optional<Round> expected(RoundKind kind) {
+        return nextWith(kind).flatMap(next -> kind.lastOf(next.rounds()));
     }
 
-    private Optional<UpcomingInterview> nextWith(RoundFormat format) {
+    private Optional<UpcomingInterview> nextWith(RoundKind kind) {
         return user.interviews().ahead().stream()
-                .filter(each -> format.lastOf(each.rounds()).isPresent())
+                .filter(each -> kind.lastOf(each.rounds()).isPresent())
                 .findFirst();
     }
 
@@ -196,15 +196,15 @@ public record RoundExercisePicker(InterviewContent content, UserContext user, Ra
 
     /// A round without its other types of question. So that it counts toward readiness, it prefers new exercises,
     /// and has no easy problems if there's time for others.
-    private Optional<RoundPlan> like(Round round, Optional<Company> company, RoundFormat format) {
+    private Optional<RoundPlan> like(Round round, Optional<Company> company, RoundKind kind) {
         boolean isRushed = round.minutes() < round.questions() * MockLoopGenerator.MEDIUM_MINUTES_MIN;
         boolean isAnyKind =
-                format.draw() instanceof ExerciseDraw.AsInLoop || format.draw() instanceof ExerciseDraw.ForRoundType;
+                kind.draw() instanceof ExerciseDraw.AsInLoop || kind.draw() instanceof ExerciseDraw.ForRoundType;
         List<ExerciseInfo> all = askable()
                 .filter(each -> each.rounds().contains(round.type()))
                 .filter(each -> (isAnyKind && round.type() != RoundType.CODING)
-                        || each.id().is(format.exerciseKind()))
-                .filter(each -> !(format.draw() instanceof ExerciseDraw.OfKind draw)
+                        || each.id().is(kind.exerciseKind()))
+                .filter(each -> !(kind.draw() instanceof ExerciseDraw.OfKind draw)
                         || draw.eligible().test(each))
                 .filter(each -> isRushed || !each.id().is(ExerciseId.PROBLEM) || each.difficulty() != Difficulty.EASY)
                 .toList();
@@ -242,19 +242,18 @@ public record RoundExercisePicker(InterviewContent content, UserContext user, Ra
         return fresh((fitting.isEmpty() ? left : fitting).stream());
     }
 
-    private RoundPlan withOneExercise(RoundFormat format) {
+    private RoundPlan withOneExercise(RoundKind kind) {
         ExerciseRegistry all = user.exercises();
-        ExerciseId drawn = switch (format.draw()) {
-            case ExerciseDraw.OfKind draw ->
-                fresh(all.all(format.exerciseKind()).filter(draw.eligible()));
+        ExerciseId drawn = switch (kind.draw()) {
+            case ExerciseDraw.OfKind draw -> fresh(all.all(kind.exerciseKind()).filter(draw.eligible()));
             case ExerciseDraw.Chosen draw -> draw.from().apply(all);
             case ExerciseDraw.InKnownLanguage _ ->
-                fresh(all.in(languages(), _ -> false).all(format.exerciseKind()));
+                fresh(all.in(languages(), _ -> false).all(kind.exerciseKind()));
             case ExerciseDraw.ForRoundType _ ->
-                fresh(askable().filter(each -> each.rounds().contains(format.countsAs())));
-            case ExerciseDraw.AsInLoop _ -> asInLoop(format.countsAs());
+                fresh(askable().filter(each -> each.rounds().contains(kind.countsAs())));
+            case ExerciseDraw.AsInLoop _ -> asInLoop(kind.countsAs());
         };
-        return format.plan(all.find(drawn).orElseThrow());
+        return kind.plan(all.find(drawn).orElseThrow());
     }
 
     /// Prefers an exercise that counts toward readiness.
@@ -276,16 +275,16 @@ public record RoundExercisePicker(InterviewContent content, UserContext user, Ra
                         .filter(each -> each.rounds().contains(type))));
     }
 
-    /// A round that a friend can conduct. It needs the notes that only the format's own kind of exercise has.
-    public RoundPlan withFriend(RoundFormat format) {
-        RoundPlan drawn = withOneExercise(format);
-        String kind = format.exerciseKind();
-        return drawn.items().getFirst().exercise().is(kind)
+    /// A round that a friend can conduct. It needs the notes that only its own exercises have.
+    public RoundPlan withFriend(RoundKind kind) {
+        RoundPlan drawn = withOneExercise(kind);
+        String wanted = kind.exerciseKind();
+        return drawn.items().getFirst().exercise().is(wanted)
                 ? drawn
                 : RoundPlan.single(
                         drawn.type(),
                         fresh(user.exercises()
-                                .all(kind)
+                                .all(wanted)
                                 .filter(each -> !each.id().isPasted())),
                         drawn.minutes());
     }

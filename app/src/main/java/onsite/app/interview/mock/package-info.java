@@ -4,8 +4,8 @@
 /// starts rounds, and stores their events. [RoundExercisePicker] draws the exercises. [CandidateWork] has the current
 /// draft judged, through [DraftJudge]. [AssessmentCloser] ends an online assessment when its time is over.
 ///
-/// The pages are in the neighboring packages `room`, `debrief`, `loops` and `friend`, and the interviewer is in
-/// `conversation`. `onsite.app.platform.rounds` computes a round's state and result from its events.
+/// The pages are in the neighboring packages `room`, `debrief`, `loops` and `friend`, and `conversation` has a round's
+/// lines. `onsite.app.platform.rounds` computes a round's state and result from its events.
 @NullMarked
 package onsite.app.interview.mock;
 

@@ -9,7 +9,7 @@ import onsite.app.interview.mock.CodingView;
 import onsite.app.interview.mock.MockContext;
 import onsite.app.interview.mock.MockUserContext;
 import onsite.app.platform.context.UserContext;
-import onsite.app.platform.context.Workspace;
+import onsite.app.platform.roundkinds.Workspace;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.submissions.InitialEditorCode;
 import onsite.interviewer.Interviewer;

@@ -7,13 +7,13 @@ import onsite.app.interview.debrief.RoundDebrief;
 import onsite.app.interview.debrief.RoundDebriefs;
 import onsite.app.interview.mock.MockContext;
 import onsite.app.interview.mock.MockUserContext;
+import onsite.app.platform.answers.DebriefParts;
 import onsite.app.platform.context.AppContext;
-import onsite.app.platform.context.DebriefParts;
 import onsite.app.platform.context.RoundPanel;
 import onsite.app.platform.context.UserContext;
+import onsite.app.platform.html.Html;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.store.SessionId;
-import onsite.app.platform.web.Html;
 import onsite.exercise.ExerciseId;
 
 /// Renders the interviewer for the pages of exercises.

@@ -13,8 +13,8 @@ import onsite.app.interview.mock.AssessmentCloser;
 import onsite.app.interview.mock.CandidateWork;
 import onsite.app.interview.mock.MockUserContext;
 import onsite.app.interview.mock.RoundExerciseRequest;
-import onsite.app.platform.context.Workspace;
 import onsite.app.platform.modelclient.InterviewerSeat;
+import onsite.app.platform.roundkinds.Workspace;
 import onsite.app.platform.rounds.Conversation;
 import onsite.app.platform.rounds.ConversationLine;
 import onsite.app.platform.rounds.MockEvent;
@@ -135,8 +135,9 @@ record RoundRunner(MockUserContext mock, RoundState round, RoundExerciseState it
 
     /// What a model gets for its next turn; empty if nothing is prepared for the exercise.
     Optional<Interviewer> interviewer() {
-        String brief =
-                mock.app().interview().interviewerBrief(mock.mocks().formats().bar(item.plan()));
+        String brief = mock.app()
+                .interview()
+                .interviewerBrief(mock.mocks().roundKinds().bar(item.plan()));
         return conversation
                 .interviewer(new Conversation.Setting(brief, company(), left()))
                 .map(it -> it.with(status(), tools()));

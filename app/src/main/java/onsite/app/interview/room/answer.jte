@@ -1,4 +1,4 @@
-@import onsite.app.platform.web.Icons
+@import onsite.app.platform.html.Icons
 @param onsite.app.interview.room.RoundInProgressView view
 @param onsite.app.interview.mock.QuestionView question
 !{boolean last = view.round().item() + 1 >= view.round().items().size();}

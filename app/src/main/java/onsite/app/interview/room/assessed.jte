@@ -1,7 +1,7 @@
 @import java.util.List
 @import java.util.Optional
 @param onsite.app.interview.mock.AssessedSubmissionView result
-@template.platform.submissions.frame(
+@template.platform.report.frame(
     id = result.id(),
     language = result.language(),
     verdict = Optional.of(result.verdict()),
@@ -12,5 +12,5 @@
     next = Optional.empty(),
     evidence = @`
       <p class="hint-line">${result.groups().unfinishedNote()} Your best submission counts. The other tests stay hidden until the end.</p>
-      @template.platform.submissions.cases(cases = result.examples())
+      @template.platform.report.cases(cases = result.examples())
     `)

@@ -1,4 +1,4 @@
-@import onsite.app.platform.web.Icons
+@import onsite.app.platform.html.Icons
 @param onsite.app.interview.room.RoundInProgressView view
 !{var timer = view.timer();}
 <header class="top assessment-head" id="session-head">

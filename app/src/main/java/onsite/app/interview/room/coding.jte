@@ -1,12 +1,12 @@
 @import onsite.app.interview.mock.CodingView
-@import onsite.app.platform.submissions.ProblemStatement
-@import onsite.app.platform.web.Icons
+@import onsite.app.platform.report.ProblemStatement
+@import onsite.app.platform.html.Icons
 @import onsite.app.interview.room.RoundInProgressView
 @param RoundInProgressView view
 @param CodingView coding
 <section class="sheet reading" id="problem" tabindex="0" aria-labelledby="problem-title">
   <h2 id="problem-title">${coding.problem().name()}</h2>
-  <div class="blocks">@template.platform.submissions.blocks(statement = coding.statement())</div>
+  <div class="blocks">@template.platform.report.statement(statement = coding.statement())</div>
 </section>
 <section class="desk" id="coding" data-slug="${coding.problem().slug().text()}" aria-label="Your code">
   <script type="application/json" id="code">${coding.json(view.round().id().text(), view.round().item())}</script>
@@ -21,7 +21,7 @@
     <span class="saved" id="saved" role="status"></span>
     @template.platform.editor.settings(interview = true)
   </div>
-  @template.platform.web.conflict()
+  @template.platform.html.conflict()
   <div class="editor-host" id="editor"></div>
   <div class="actions">
     <button type="button" class="plain" id="show-versions" aria-haspopup="dialog" aria-label="Earlier versions">${Icons.of("history")}<span class="wide-only">Versions</span></button>

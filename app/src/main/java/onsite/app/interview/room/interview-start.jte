@@ -4,12 +4,12 @@
 @template.platform.web.layout(chrome = chrome, content = @`
 <div class="page beside">
   <h1 class="unseen">Mock round</h1>
-  @template.platform.web.panel(
+  @template.platform.html.panel(
       eyebrow = "Mock round",
       note = view.minutes() + " min",
       title = view.name(),
       text = "Ask a question, explain your approach, and test your code, in any order. The clock starts right away.",
-      sketch = onsite.app.platform.web.ExerciseThumbnail.named("mock"),
+      sketch = onsite.app.platform.html.ExerciseThumbnail.named("mock"),
       actions = @`
         <form method="post" action="/interview/${view.slug()}"><button class="primary big">Start the round</button></form>
         @if(!view.slug().startsWith(onsite.exercise.ExerciseId.PASTED_PREFIX))<a class="or" href="/together?problem=${view.slug()}">With a friend</a>@endif

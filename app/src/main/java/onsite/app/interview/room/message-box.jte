@@ -1,4 +1,4 @@
-@import onsite.app.platform.web.Icons
+@import onsite.app.platform.html.Icons
 @param onsite.app.interview.room.RoundInProgressView view
 !{var talk = view.talk().orElseThrow(); var conversation = talk.conversation(); int item = view.round().item();}
 <div class="stack">

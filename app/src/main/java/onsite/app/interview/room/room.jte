@@ -10,7 +10,7 @@
 @endif
 <div class="${view.isAssessment() ? "panes assessment" : "panes"}" id="session" data-id="${view.round().id().text()}" data-paused="${view.round().paused() ? "true" : null}">
   @if(view.round().paused())
-  <div class="page narrow">@template.platform.web.panel(
+  <div class="page narrow">@template.platform.html.panel(
       eyebrow = "The clock has stopped",
       title = "Paused",
       text = "Your work is saved. You'll see the question again when you resume.",
@@ -22,7 +22,7 @@
   @elseif(!view.room().isEmpty())
   !{var invitation = view.invitation().orElseThrow();}
   <div class="page narrow">
-    @template.platform.web.panel(
+    @template.platform.html.panel(
         eyebrow = invitation.heading(),
         title = view.question().get().name(),
         text = invitation.text(),
@@ -39,7 +39,7 @@
     @template.interview.room.answer(view = view, question = question)
   </section>
   @else
-  <div class="page narrow">@template.platform.web.empty(
+  <div class="page narrow">@template.platform.html.empty(
       title = "Nothing to do here",
       text = "Onsite had no exercise for this round, or it no longer exists. End the round to continue.")</div>
   @endif

@@ -5,7 +5,7 @@
 @if(coding.assessed().isPresent())
 @template.interview.room.assessed(result = coding.assessed().get())
 @elseif(result.isPresent())
-@template.platform.submissions.result(result = result.get())
+@template.platform.report.result(result = result.get())
 @endif
 @if(!coding.runs().isEmpty())
 <details class="more" open="${result.isEmpty()}">
@@ -14,7 +14,7 @@
     @for(var run : coding.runs())
     <li>
       @if(coding.item().plan().assessed())<span>${run.title()}</span>@else<a href="/submissions/${run.id()}">${run.title()}</a>@endif
-      @template.platform.submissions.verdict(sign = run.verdict())
+      @template.platform.report.verdict(sign = run.verdict())
     </li>
     @endfor
   </ul>

@@ -1,4 +1,4 @@
-@import onsite.app.platform.web.Icons
+@import onsite.app.platform.html.Icons
 @param onsite.app.interview.room.RoundInProgressView view
 @template.platform.context.room-head(
     title = view.title(),

@@ -12,12 +12,12 @@ import java.util.Optional;
 import java.util.Set;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
-import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.rounds.DebriefStore;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.rounds.Transcript;
 import onsite.app.platform.rounds.TranscriptStore;
 import onsite.app.platform.store.Journal;
+import onsite.app.platform.text.Refusals;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.app.platform.web.Routes;
 

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import onsite.app.platform.rounds.FeedbackLink;
-import onsite.app.platform.web.FormattedTime;
+import onsite.app.platform.answers.FeedbackLink;
+import onsite.app.platform.html.FormattedTime;
 import onsite.localmodels.speech.TimeRange;
 import onsite.localmodels.speech.Utterance;
 

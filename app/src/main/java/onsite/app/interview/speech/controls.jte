@@ -1,4 +1,4 @@
-@import onsite.app.platform.web.Icons
+@import onsite.app.platform.html.Icons
 @param boolean ready
 @param boolean offer
 @param long now

@@ -18,7 +18,7 @@
     @if(view.words().isPresent())
     <section aria-labelledby="read">
       <div class="list-head"><h2 id="read">${view.words().get().result().isEmpty() ? "Not graded yet" : view.words().get().result()}</h2></div>
-      @template.platform.rounds.feedback(view = view.words().get())
+      @template.platform.answers.feedback(view = view.words().get())
     </section>
     @endif
     @if(!report.findings().isEmpty())
@@ -39,7 +39,7 @@
   </div>
   <aside class="stack wide" aria-label="Next">
     @if(view.isRehearsal())
-    @template.platform.web.panel(
+    @template.platform.html.panel(
         eyebrow = "Up next",
         note = "2 min",
         title = "Answer it again",

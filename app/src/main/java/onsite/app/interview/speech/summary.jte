@@ -18,7 +18,7 @@
   @if(!heard.trouble().isEmpty())<p class="notice warn">${heard.trouble()}</p>@endif
   @if(heard.report().isPresent())@template.interview.speech.findings(findings = heard.report().get().findings())@endif
   @if(heard.report().isPresent() && !heard.isRehearsal())<p class="hint-line">Silences and timing don't change your result.</p>@endif
-  @if(heard.words().isPresent())@template.platform.rounds.feedback(view = heard.words().get())@endif
+  @if(heard.words().isPresent())@template.platform.answers.feedback(view = heard.words().get())@endif
 </section>
 @endif
 </div>

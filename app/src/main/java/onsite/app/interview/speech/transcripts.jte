@@ -1,7 +1,7 @@
 @import java.util.List
 @import onsite.app.interview.speech.TranscriptView
 @import onsite.app.platform.web.PageLayout
-@import onsite.app.platform.web.Icons
+@import onsite.app.platform.html.Icons
 @param PageLayout chrome
 @param List<TranscriptView.Link> view
 @template.platform.web.layout(chrome = chrome, content = @`
@@ -9,7 +9,7 @@
   <p class="trail"><a href="/mocks">Mock interviews</a></p>
   <h1>Transcripts</h1>
   @if(view.isEmpty())
-  @template.platform.web.empty(
+  @template.platform.html.empty(
       title = "You have no transcripts",
       text = "Turn on Hands-free in a mock round, or record yourself telling a story.",
       action = "Go to mock interviews",
@@ -25,7 +25,7 @@
     </a></li>
     @endfor
   </ul>
-  @template.platform.web.pager(links = transcripts.links(), name = "Transcripts")
+  @template.platform.html.pager(links = transcripts.links(), name = "Transcripts")
   @endif
 </div>
 `)

@@ -7,7 +7,7 @@ import onsite.app.platform.context.Feature;
 import onsite.app.platform.report.GradedSubmission;
 import onsite.app.platform.report.Report;
 import onsite.app.platform.report.TerminalReport;
-import onsite.app.platform.terminal.TerminalColors;
+import onsite.app.platform.text.TerminalColors;
 import onsite.catalog.snapshot.LoadedContent;
 import onsite.coach.mock.TargetComplexity;
 import onsite.exercise.ComplexityClass;

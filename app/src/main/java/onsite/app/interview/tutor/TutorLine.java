@@ -2,8 +2,8 @@ package onsite.app.interview.tutor;
 
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
-import onsite.app.platform.attempts.TutorExchange;
-import onsite.app.platform.web.Html;
+import onsite.app.platform.html.Html;
+import onsite.app.platform.registry.TutorExchange;
 
 /// Formats the tutor's replies.
 public final class TutorLine {

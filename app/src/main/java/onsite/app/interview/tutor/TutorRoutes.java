@@ -4,21 +4,21 @@ import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.util.List;
 import java.util.Optional;
-import onsite.app.platform.attempts.HintLog;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.Feature;
 import onsite.app.platform.context.PracticeCode;
 import onsite.app.platform.context.UserContext;
+import onsite.app.platform.html.TutorLink;
 import onsite.app.platform.modelclient.LanguageModelClient;
-import onsite.app.platform.refusal.Refusals;
+import onsite.app.platform.registry.HintLog;
 import onsite.app.platform.store.JournalEntry;
 import onsite.app.platform.store.erasure.Erasable;
+import onsite.app.platform.text.Refusals;
 import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.PageLayout;
 import onsite.app.platform.web.RouteAccess;
 import onsite.app.platform.web.Routes;
 import onsite.app.platform.web.TrashLink;
-import onsite.app.platform.web.TutorLink;
 import onsite.rubrics.TutorTurn;
 
 /// The tutor's panel, and the route that's private to `onsite mcp`. Both take the question as `text`. With a model's

@@ -7,12 +7,12 @@ import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.Feature;
 import onsite.app.platform.context.PracticeCode;
 import onsite.app.platform.context.UserContext;
-import onsite.app.platform.lessons.Lesson;
-import onsite.app.platform.lessons.LessonCatalog;
-import onsite.app.platform.refusal.RefusalException;
-import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.registry.ExerciseRegistry;
-import onsite.app.platform.roundformats.InterviewScript;
+import onsite.app.platform.registry.Lesson;
+import onsite.app.platform.registry.LessonCatalog;
+import onsite.app.platform.roundkinds.InterviewScript;
+import onsite.app.platform.text.RefusalException;
+import onsite.app.platform.text.Refusals;
 import onsite.app.platform.web.FormParams;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.ExerciseInfo;
@@ -71,9 +71,9 @@ record TutorTopic(
     }
 
     private static Optional<InterviewScript> script(List<Feature> features, ExerciseId id) {
-        return Feature.formats(features).all().stream()
-                .filter(format -> id.is(format.exerciseKind()))
-                .flatMap(format -> format.script().stream())
+        return Feature.roundKinds(features).all().stream()
+                .filter(kind -> id.is(kind.exerciseKind()))
+                .flatMap(kind -> kind.script().stream())
                 .findFirst();
     }
 

@@ -2,8 +2,8 @@ package onsite.app.interview.tutor;
 
 import java.util.List;
 import java.util.Optional;
-import onsite.app.platform.attempts.TutorExchange;
 import onsite.app.platform.modelclient.LlmEndpoint;
+import onsite.app.platform.registry.TutorExchange;
 
 /// The view model of `panel.jte`.
 ///

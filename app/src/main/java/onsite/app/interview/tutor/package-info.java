@@ -1,7 +1,7 @@
 /// Answers a candidate's questions about an exercise or a lesson, outside mock rounds.
 ///
 /// In: a question, and its [TutorTopic]: the interviewer's brief, and the code in the editor or the text on the page.
-/// Out: a stored [onsite.app.platform.attempts.TutorExchange], which keeps what Onsite checked apart from a model's
+/// Out: a stored [onsite.app.platform.registry.TutorExchange], which keeps what Onsite checked apart from a model's
 /// words.
 ///
 /// [TutorConversation] sends the interviewer's request with other instructions and with [CodeEvidence]. The reply comes

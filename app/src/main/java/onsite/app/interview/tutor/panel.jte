@@ -1,6 +1,6 @@
 @import onsite.app.interview.tutor.TutorLine
-@import onsite.app.platform.web.Icons
-@import onsite.app.platform.web.Markdown
+@import onsite.app.platform.html.Icons
+@import onsite.app.platform.html.Markdown
 @param onsite.app.platform.web.PageLayout chrome
 @param onsite.app.interview.tutor.TutorView view
 @template.platform.web.layout(chrome = chrome, content = @`

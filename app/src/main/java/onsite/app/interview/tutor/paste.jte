@@ -1,4 +1,4 @@
-@import onsite.app.platform.web.Markdown
+@import onsite.app.platform.html.Markdown
 @param onsite.app.interview.tutor.TutorView.Pending pending
 @param String address
 <div class="me">

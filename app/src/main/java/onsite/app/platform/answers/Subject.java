@@ -3,7 +3,6 @@ package onsite.app.platform.answers;
 import java.time.Instant;
 import java.util.Optional;
 import onsite.app.platform.rounds.DebriefStore;
-import onsite.app.platform.rounds.FeedbackLink;
 import onsite.app.platform.store.Journal;
 import onsite.debrief.Debrief;
 import onsite.debrief.Round;

@@ -2,10 +2,10 @@ package onsite.app.platform.cards;
 
 import java.util.List;
 import java.util.regex.Pattern;
+import onsite.app.platform.html.Html;
+import onsite.app.platform.html.Markdown;
 import onsite.app.platform.store.erasure.CardLinks;
 import onsite.app.platform.text.TextLayout;
-import onsite.app.platform.web.Html;
-import onsite.app.platform.web.Markdown;
 import org.commonmark.ext.gfm.tables.TableCell;
 import org.commonmark.ext.gfm.tables.TablesExtension;
 import org.commonmark.node.AbstractVisitor;

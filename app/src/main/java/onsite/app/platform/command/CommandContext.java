@@ -29,8 +29,8 @@ import onsite.app.platform.store.Journal;
 import onsite.app.platform.store.Store;
 import onsite.app.platform.submissions.SharedProgramRunner;
 import onsite.app.platform.submissions.UnsandboxedRunConsent;
-import onsite.app.platform.terminal.BadInputException;
-import onsite.app.platform.terminal.Terminal;
+import onsite.app.platform.text.BadInputException;
+import onsite.app.platform.text.Terminal;
 import onsite.catalog.Decks;
 import onsite.catalog.ProblemCatalog;
 import onsite.catalog.snapshot.ContentSnapshot;
@@ -275,7 +275,7 @@ public record CommandContext(
                 content.catalog(),
                 ExerciseStage::ids,
                 id -> Feature.timing(features(), id, content),
-                Feature.formats(features())::rule);
+                Feature.roundKinds(features())::measure);
         return new RoundResults(journal, scorer, clock());
     }
 }

@@ -1,9 +1,9 @@
 package onsite.app.platform.command;
 
 import onsite.app.platform.store.StoreException;
-import onsite.app.platform.terminal.BadInputException;
-import onsite.app.platform.terminal.ExitCode;
-import onsite.app.platform.terminal.Terminal;
+import onsite.app.platform.text.BadInputException;
+import onsite.app.platform.text.ExitCode;
+import onsite.app.platform.text.Terminal;
 import onsite.app.platform.web.WebServer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -80,7 +80,7 @@ final class ContentForMigrations implements Exercises {
 
     @Override
     public Optional<Brief> brief(RoundType round, ExerciseId id, int stage) {
-        return Feature.formats(context.features())
+        return Feature.roundKinds(context.features())
                 .script(new RoundPlan.Item(round, id, 0))
                 .flatMap(script -> script.brief(id, stage, content()));
     }

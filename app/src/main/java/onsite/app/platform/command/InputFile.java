@@ -6,7 +6,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import onsite.app.platform.terminal.BadInputException;
+import onsite.app.platform.text.BadInputException;
 import onsite.app.platform.text.SizeLimit;
 
 /// Reads a file that a command was given. It may be a pipe.

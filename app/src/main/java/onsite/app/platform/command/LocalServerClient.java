@@ -14,7 +14,7 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import onsite.app.platform.store.DataFolder;
-import onsite.app.platform.terminal.BadInputException;
+import onsite.app.platform.text.BadInputException;
 import onsite.app.platform.text.Json;
 import onsite.app.platform.text.RecordJson;
 import onsite.app.platform.web.AccessToken;

@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import onsite.app.platform.terminal.TerminalColors;
+import onsite.app.platform.text.TerminalColors;
 
 /// A command line for the running server. Only two processes of the same build exchange it, so its
 /// encoding is the one that's quickest to load.
@@ -17,7 +17,7 @@ import onsite.app.platform.terminal.TerminalColors;
 /// @param directory the client's working directory
 /// @param content the client's content folder
 /// @param paint of the client's terminal
-/// @param lively see [onsite.app.platform.terminal.Terminal#lively]
+/// @param lively see [onsite.app.platform.text.Terminal#lively]
 public record RemoteCommandRequest(
         String key, Path directory, Path content, TerminalColors paint, boolean lively, List<String> words) {
     public static final String PATH = "/api/v1/commands";

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import onsite.app.platform.store.DataFolder;
-import onsite.app.platform.terminal.Terminal;
+import onsite.app.platform.text.Terminal;
 
 /// Forwards a command to the running server, and prints its output.
 ///

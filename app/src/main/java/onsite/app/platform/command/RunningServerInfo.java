@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import onsite.app.platform.store.DataFolder;
-import onsite.app.platform.terminal.AtomicFile;
+import onsite.app.platform.text.AtomicFile;
 import onsite.catalog.snapshot.ContentSnapshot;
 
 /// A server that is using a data folder. It writes a file there that tells the CLI its port. The CLI ignores the stale

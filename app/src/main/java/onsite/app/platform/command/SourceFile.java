@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.submissions.LanguageLookup;
-import onsite.app.platform.terminal.BadInputException;
+import onsite.app.platform.text.BadInputException;
 import onsite.app.platform.text.TextFileDecoder;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;

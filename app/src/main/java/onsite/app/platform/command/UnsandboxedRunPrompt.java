@@ -7,8 +7,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 import onsite.app.platform.submissions.UnsandboxedRunConsent;
-import onsite.app.platform.terminal.BadInputException;
-import onsite.app.platform.terminal.Terminal;
+import onsite.app.platform.text.BadInputException;
+import onsite.app.platform.text.Terminal;
 import onsite.app.platform.text.TextLayout;
 
 /// Asks in the terminal whether code may run without a sandbox, at most once. Thread-safe.

@@ -78,7 +78,7 @@ public interface CliAdapter {
         return List.of();
     }
 
-    /// @throws onsite.app.platform.terminal.BadInputException if this file or folder mustn't be judged yet
+    /// @throws onsite.app.platform.text.BadInputException if this file or folder mustn't be judged yet
     default void requireJudgeable(Path file) {}
 
     /// Says how to go on after passing a stage, in a line or two.

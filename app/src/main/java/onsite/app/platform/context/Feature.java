@@ -9,8 +9,9 @@ import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.registry.ExercisesOfType;
 import onsite.app.platform.report.GradedSubmission;
 import onsite.app.platform.report.Report;
-import onsite.app.platform.roundformats.RoundFormat;
-import onsite.app.platform.roundformats.RoundFormats;
+import onsite.app.platform.roundkinds.RoundKind;
+import onsite.app.platform.roundkinds.RoundKinds;
+import onsite.app.platform.roundkinds.Workspace;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.rounds.TimedStages;
@@ -58,15 +59,16 @@ public interface Feature {
         return Optional.empty();
     }
 
-    /// The formats of mock round that ask for its exercises.
-    default List<RoundFormat> formats() {
+    /// The kinds of mock round that ask for its exercises.
+    default List<RoundKind> roundKinds() {
         return List.of();
     }
 
-    /// Collects the formats of all features.
-    static RoundFormats formats(List<Feature> features) {
-        return new RoundFormats(
-                features.stream().flatMap(feature -> feature.formats().stream()).toList());
+    /// Collects the kinds of all features.
+    static RoundKinds roundKinds(List<Feature> features) {
+        return new RoundKinds(features.stream()
+                .flatMap(feature -> feature.roundKinds().stream())
+                .toList());
     }
 
     /// Asks all features.

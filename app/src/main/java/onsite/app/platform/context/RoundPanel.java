@@ -1,7 +1,8 @@
 package onsite.app.platform.context;
 
 import java.util.Optional;
-import onsite.app.platform.web.Html;
+import onsite.app.platform.answers.DebriefParts;
+import onsite.app.platform.html.Html;
 import onsite.exercise.ExerciseId;
 
 /// The parts of a running mock round that an exercise's page shows.

@@ -6,8 +6,8 @@
 /// each request ([AppContext#withUser]), and passes that on. It never stores per-user state; anything expensive to
 /// build per request goes in a [PerPersonCache].
 ///
-/// In a mock round, a feature shows the interviewer its [Workspace], and its page shows a [RoundPanel]. Afterward,
-/// its debrief shows the [DebriefParts].
+/// In a mock round, a feature shows the interviewer its `Workspace`, and its page is `room.jte` with a [RoundPanel]. A
+/// [SubjectSource] finds the texts that it offers to a reader.
 ///
 /// Most exercise types don't implement [Feature] themselves: see `onsite.app.platform.lifecycle`.
 @NullMarked

@@ -1,6 +1,6 @@
 <%-- The header of every room: its name, its stages, and its clock with the buttons. --%>
 @import gg.jte.Content
-@import onsite.app.platform.web.Icons
+@import onsite.app.platform.html.Icons
 @param String title
 @param Content stages
 @param Content controls

@@ -2,7 +2,7 @@ package onsite.app.platform.drawing;
 
 import java.util.List;
 import java.util.stream.Stream;
-import onsite.app.platform.web.PlotArea;
+import onsite.app.platform.html.PlotArea;
 import onsite.systemdesign.estimates.Quantity;
 import onsite.systemdesign.faults.SimulationOutcome;
 

@@ -1,7 +1,7 @@
 @import java.util.Map
 @import onsite.app.platform.drawing.CanvasArrow
 @import onsite.app.platform.web.FormParams
-@import onsite.app.platform.web.Icons
+@import onsite.app.platform.html.Icons
 @param onsite.app.platform.drawing.DesignCanvas canvas
 @param String marker
 @param String address = ""

@@ -3,13 +3,13 @@ package onsite.app.platform.editor;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import onsite.app.platform.practice.Recommendation;
-import onsite.app.platform.refusal.RefusalReason;
+import onsite.app.platform.html.Html;
+import onsite.app.platform.registry.Recommendation;
 import onsite.app.platform.report.GradedSubmission;
 import onsite.app.platform.report.Report;
 import onsite.app.platform.rounds.TimedStages;
 import onsite.app.platform.store.StoredSubmission;
-import onsite.app.platform.web.Html;
+import onsite.app.platform.text.RefusalReason;
 import onsite.exercise.Language;
 import onsite.exercise.Verdict;
 

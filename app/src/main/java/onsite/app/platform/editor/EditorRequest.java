@@ -3,12 +3,12 @@ package onsite.app.platform.editor;
 import io.javalin.http.Context;
 import java.util.Objects;
 import java.util.function.Supplier;
-import onsite.app.platform.attempts.HintLog;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
+import onsite.app.platform.html.Html;
+import onsite.app.platform.registry.HintLog;
 import onsite.app.platform.rounds.TimedStages;
 import onsite.app.platform.submissions.InitialEditorCode;
-import onsite.app.platform.web.Html;
 import onsite.exercise.Language;
 
 /// One candidate's request for one stage of an exercise, in one language.

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import onsite.app.platform.context.AppContext;
+import onsite.app.platform.html.Html;
 import onsite.app.platform.submissions.InitialEditorCode;
-import onsite.app.platform.web.Html;
 import onsite.codebase.diff.MultiFileDiff;
 import onsite.exercise.ExerciseId;
 

@@ -4,9 +4,9 @@ import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
-import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.store.DraftKey;
 import onsite.app.platform.submissions.DraftRequestHandler;
+import onsite.app.platform.text.Refusals;
 import onsite.app.platform.web.PageDraft;
 import onsite.app.platform.web.Routes;
 

@@ -2,7 +2,7 @@ package onsite.app.platform.editor;
 
 import java.util.List;
 import java.util.Optional;
-import onsite.app.platform.web.Html;
+import onsite.app.platform.html.Html;
 
 /// The view model of the Interview tab: the answers and hints revealed so far.
 ///

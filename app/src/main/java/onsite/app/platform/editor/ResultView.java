@@ -3,15 +3,15 @@ package onsite.app.platform.editor;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import onsite.app.platform.practice.Recommendation;
+import onsite.app.platform.html.Html;
 import onsite.app.platform.registry.ExerciseRegistry;
+import onsite.app.platform.registry.Recommendation;
+import onsite.app.platform.report.CompilerMessageView;
 import onsite.app.platform.report.GradedSubmission;
 import onsite.app.platform.report.Report;
 import onsite.app.platform.report.ReportBlock;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.store.StoredSubmission;
-import onsite.app.platform.submissions.CompilerMessageView;
-import onsite.app.platform.web.Html;
 import onsite.exercise.Verdict;
 
 /// The view model of `result.jte`: a submission's [Report], its progress, and where to go from there.

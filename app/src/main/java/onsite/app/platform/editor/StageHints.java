@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import onsite.app.platform.attempts.HintLog.Revealed;
-import onsite.app.platform.web.Html;
-import onsite.app.platform.web.Markdown;
+import onsite.app.platform.html.Html;
+import onsite.app.platform.html.Markdown;
+import onsite.app.platform.registry.HintLog.Revealed;
 import onsite.exercise.InterviewerNotes;
 
 /// The clarifying questions, hints and follow-ups of one stage, in Markdown. Routes and the journal identify a question

@@ -13,6 +13,6 @@
       <span class="v-wa">−${file.diff().removed()}</span>
       @endif
     </p>
-    @template.platform.web.diff(diff = file.diff(), label = file.name() + ": " + label, caption = "Lines removed and added in " + file.name())
+    @template.platform.html.diff(diff = file.diff(), label = file.name() + ": " + label, caption = "Lines removed and added in " + file.name())
   </div>
 @endfor

@@ -1,5 +1,5 @@
 <%-- The debugger's controls. debugger.js shows them in the place of the editor's buttons. --%>
-@import onsite.app.platform.web.Icons
+@import onsite.app.platform.html.Icons
 @import onsite.exercise.Language
 @import onsite.runner.language.LanguageRegistry
 <div class="actions" id="step-bar" role="group" aria-label="Steps" data-languages="@for(var each : Language.PROGRAMMING)@if(LanguageRegistry.of(each).hasRecorder())${each.id()} @endif@endfor" hidden>

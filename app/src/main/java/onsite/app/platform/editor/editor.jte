@@ -1,9 +1,9 @@
 @import onsite.app.platform.editor.EditorPage
 @import onsite.app.platform.editor.EditorView
 @import onsite.app.platform.submissions.EarlierWorkLock
-@import onsite.app.platform.submissions.SubmissionHistoryView
+@import onsite.app.platform.report.SubmissionHistoryView
 @import onsite.app.platform.web.PageLayout
-@import onsite.app.platform.web.Icons
+@import onsite.app.platform.html.Icons
 @import onsite.exercise.ExerciseId
 @param PageLayout chrome
 @param EditorPage view
@@ -50,7 +50,7 @@
           <span>${view.exercise().minutes()} min</span>
           @endif
           <span>${view.exercise().group()}</span>
-          @if(view.lesson().isPresent())@template.platform.lessons.lesson-offer(lesson = view.lesson().get(), stuck = view.stuck())@endif
+          @if(view.lesson().isPresent())@template.platform.registry.lesson-offer(lesson = view.lesson().get(), stuck = view.stuck())@endif
         </div>
         @if(chrome.note().isPresent())@template.platform.web.note(chrome = chrome, note = chrome.note().get())@endif
         <div class="blocks" id="statement-text" data-fresh>${editor.statement()}</div>
@@ -115,7 +115,7 @@
         <button type="button" class="plain small" id="name-cancel">Cancel</button>
         <p class="complaint" id="name-trouble" role="alert"></p>
       </form>
-      @template.platform.web.conflict()
+      @template.platform.html.conflict()
       @if(view.round().isPresent() && panel.isEmpty())@template.platform.editor.round(round = view.round().get(), now = view.now())@endif
       <div class="undo-line" id="undo-line" hidden><span id="undo-words"></span><button type="button" class="small" id="undo">${Icons.of("undo-2")}Undo</button></div>
       <p class="notice warn" id="missing" hidden><span></span> isn't installed on this computer, so Onsite can't run it. <a href="/setup">How to install it</a></p>
@@ -176,7 +176,7 @@
             @if(view.history().isEmpty())
             <p class="hint-line">Submit your code to see it here with its verdict.</p>
             @else
-            @template.platform.submissions.history(rows = view.history(), named = false)
+            @template.platform.report.history(rows = view.history(), named = false)
             @if(view.hasOlder())<p class="last"><a href="${SubmissionHistoryView.address(editor.id())}">All submissions for this exercise</a></p>@endif
             @endif
           </div>

@@ -1,4 +1,4 @@
-@import onsite.app.platform.web.Icons
+@import onsite.app.platform.html.Icons
 @import onsite.app.platform.editor.InterviewTabView
 @param InterviewTabView view
 <div id="interview-panel" class="aids reading" data-fresh>

@@ -10,8 +10,8 @@
 ///
 /// In a coding problem, [MistakeHints] puts a hint about the candidate's own code before the next prepared one.
 ///
-/// While somebody types, [DraftCheckRoutes] returns compile errors, and [onsite.app.platform.completion] supplies
-/// suggestions. A mock round turns both off. The editor's settings stay in the browser (`settings.jte`,
+/// While somebody types, [DraftCheckRoutes] returns compile errors, and `onsite.app.exercises.coding.completion`
+/// supplies suggestions. A mock round turns both off. The editor's settings stay in the browser (`settings.jte`,
 /// `preferences.js`).
 ///
 /// In a mock round, the editor is the room: the conversation replaces the Interview tab (`room.js`), and
@@ -21,6 +21,9 @@
 ///
 /// After a verdict or a language switch, the script refetches [EditorView#address] with `language=…`, and replaces the
 /// parts that have changed.
+///
+/// An [Editorial] is a problem's explanation, with its drawings and solutions. Problems, tasks with levels and lessons
+/// all show it.
 @NullMarked
 package onsite.app.platform.editor;
 

@@ -4,7 +4,7 @@
 @import onsite.exercise.TestScope
 @param ResultView<?> view
 !{var stored = view.stored(); String scope = stored.counts() ? "all" : stored.scope() instanceof TestScope.Samples ? "samples" : "custom";}
-@template.platform.submissions.frame(
+@template.platform.report.frame(
     id = stored.id().text(),
     language = stored.submission().language().id(),
     scope = scope,
@@ -20,7 +20,7 @@
     evidence = @`
 @if(view.nextStage().isPresent())
 !{int stage = view.nextStage().get();}
-@template.platform.web.panel(
+@template.platform.html.panel(
     size = "low",
     eyebrow = "Up next",
     note = view.request().stageNoun() + " " + stage + " of " + view.request().attempt().stages(),
@@ -28,7 +28,7 @@
     actions = @`<a class="button primary big" href="${view.editor(stage)}">Start ${view.request().stageNoun().toLowerCase(java.util.Locale.ROOT)} ${stage}</a>`)
 @elseif(view.finishedRound().isPresent())
 !{var round = view.finishedRound().get();}
-@template.platform.web.panel(
+@template.platform.html.panel(
     size = "low",
     eyebrow = "Up next",
     title = round.following().isEmpty() ? "Your debrief" : "The next question",

@@ -1,4 +1,4 @@
-@import onsite.app.platform.web.Icons
+@import onsite.app.platform.html.Icons
 @param boolean interview = false
 @param boolean checks = true
 <button type="button" class="plain square" id="show-editor-settings" aria-haspopup="dialog" aria-label="Editor settings" title="Editor settings">${Icons.of("settings")}</button>

@@ -1,6 +1,6 @@
 @import java.util.List
 @import onsite.app.platform.editor.StagedAttempt
-@import onsite.app.platform.web.Icons
+@import onsite.app.platform.html.Icons
 @param List<StagedAttempt.Part> parts
 @param int stage
 @param String noun = "Stage"

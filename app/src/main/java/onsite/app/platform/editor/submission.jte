@@ -1,6 +1,6 @@
 @import onsite.app.platform.editor.SubmissionView
 @import onsite.app.platform.web.PageLayout
-@import onsite.app.platform.web.Icons
+@import onsite.app.platform.html.Icons
 @import onsite.runner.language.LanguageRegistry
 @param PageLayout chrome
 @param SubmissionView view
@@ -30,7 +30,7 @@
   @endfor
   @if(view.diff().isPresent())
   <div class="list-head last"><h2>Changes since <a href="/submissions/${view.previous()}">the previous submission</a></h2></div>
-  @template.platform.web.diff(diff = view.diff().get(), label = "Changes", caption = "Lines removed and added since the previous submission")
+  @template.platform.html.diff(diff = view.diff().get(), label = "Changes", caption = "Lines removed and added since the previous submission")
   @endif
 </div>
 `)

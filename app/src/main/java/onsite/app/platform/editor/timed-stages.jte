@@ -1,6 +1,6 @@
 <%-- The top of a statement whose adapter has a timing: the stages, the stage's title, and a way to start the clock. --%>
 @import onsite.app.platform.editor.EditorRequest
-@import onsite.app.platform.web.Icons
+@import onsite.app.platform.html.Icons
 @param EditorRequest<?> request
 @param String title
 @param int minutes

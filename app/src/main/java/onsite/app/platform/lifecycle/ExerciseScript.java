@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 import onsite.app.platform.registry.ExerciseStage;
 import onsite.app.platform.registry.LazyContent;
 import onsite.app.platform.report.ReportBlock;
-import onsite.app.platform.roundformats.InterviewScript;
+import onsite.app.platform.roundkinds.InterviewScript;
 import onsite.app.platform.rounds.TimedStages;
 import onsite.catalog.Diagnostics;
 import onsite.catalog.snapshot.LoadedContent;

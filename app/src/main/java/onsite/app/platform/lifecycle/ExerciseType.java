@@ -11,14 +11,12 @@ import java.util.function.Supplier;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.CliAdapter;
 import onsite.app.platform.context.UserContext;
-import onsite.app.platform.context.Workspace;
 import onsite.app.platform.editor.EditorAdapter;
 import onsite.app.platform.registry.ContentCheckTask.Found;
 import onsite.app.platform.registry.PracticeMenuPlacement;
-import onsite.app.platform.roundformats.RoundFormat;
+import onsite.app.platform.roundkinds.RoundKind;
+import onsite.app.platform.roundkinds.Workspace;
 import onsite.app.platform.rounds.RoundExerciseState;
-import onsite.app.platform.session.SessionStore;
-import onsite.app.platform.session.SessionType;
 import onsite.app.platform.store.Journal;
 import onsite.app.platform.submissions.SharedProgramRunner;
 import onsite.app.platform.web.Routes;
@@ -82,12 +80,12 @@ public interface ExerciseType<E> {
 
     Verifier<E> verifier(Path content, SharedProgramRunner shared);
 
-    /// The formats of mock round that ask for its exercises.
-    default List<RoundFormat> formats() {
+    /// The kinds of mock round that ask for its exercises.
+    default List<RoundKind> roundKinds() {
         return List.of();
     }
 
-    /// Gives each of its [#formats] a script; empty if the interviewer can't discuss its exercises.
+    /// Gives each of its [#roundKinds] a script; empty if the interviewer can't discuss its exercises.
     default Optional<InterviewAdapter<E>> interview() {
         return Optional.empty();
     }

@@ -18,7 +18,6 @@ import onsite.app.platform.context.CliAdapter;
 import onsite.app.platform.context.Feature;
 import onsite.app.platform.context.PracticeCode;
 import onsite.app.platform.context.UserContext;
-import onsite.app.platform.context.Workspace;
 import onsite.app.platform.editor.EditorRoutes;
 import onsite.app.platform.registry.ContentCheckTask;
 import onsite.app.platform.registry.ContentCheckTask.Found;
@@ -27,11 +26,11 @@ import onsite.app.platform.registry.ExercisesOfType;
 import onsite.app.platform.registry.LazyContent;
 import onsite.app.platform.report.GradedSubmission;
 import onsite.app.platform.report.Report;
-import onsite.app.platform.roundformats.RoundFormat;
+import onsite.app.platform.roundkinds.RoundKind;
+import onsite.app.platform.roundkinds.Workspace;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.rounds.TimedStages;
-import onsite.app.platform.session.SessionRunner;
 import onsite.app.platform.store.Journal;
 import onsite.app.platform.store.SingleEntryCache;
 import onsite.app.platform.submissions.SharedProgramRunner;
@@ -123,7 +122,7 @@ public final class ExerciseTypeFeature<E> implements Feature {
         }
         return Optional.ofNullable(loaded.of(content).get(id.slug()))
                 .flatMap(type::sessionFormat)
-                .flatMap(format -> format.scoreOf(events));
+                .flatMap(kind -> kind.scoreOf(events));
     }
 
     @Override
@@ -182,9 +181,9 @@ public final class ExerciseTypeFeature<E> implements Feature {
     }
 
     @Override
-    public List<RoundFormat> formats() {
-        return type.formats().stream()
-                .map(format -> script.map(format::withScript).orElse(format))
+    public List<RoundKind> roundKinds() {
+        return type.roundKinds().stream()
+                .map(kind -> script.map(kind::withScript).orElse(kind))
                 .toList();
     }
 

@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Properties;
 import onsite.app.platform.store.StoreException;
-import onsite.app.platform.terminal.AtomicFile;
+import onsite.app.platform.text.AtomicFile;
 
 /// The candidate's language model settings. Thread-safe.
 ///

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import onsite.app.platform.outbound.OutboundHttp;
+import onsite.app.platform.web.OutboundHttp;
 import onsite.catalog.file.Sha256Builder;
 
 /// The endpoint and credentials of the candidate's language model.

@@ -116,10 +116,6 @@ public record ModelAccess(LanguageModels models, PersonId person) {
         return models.checks().hasPassed(server) ? Optional.empty() : Optional.of("hasn't passed the check");
     }
 
-    public Optional<LanguageModelClient> noteTaker(String subject) {
-        return hasPassed() ? client(subject) : Optional.empty();
-    }
-
     /// What to tell the person before a round.
     ///
     /// @param isAsked whether they came to see or change their answer

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.regex.Pattern;
-import onsite.app.platform.outbound.OutboundHttp;
+import onsite.app.platform.web.OutboundHttp;
 import onsite.exercise.text.HumanFormat;
 
 /// Tells the candidate why a request failed: in our words, and then in the provider's, without the key.

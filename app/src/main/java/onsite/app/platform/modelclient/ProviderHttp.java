@@ -14,7 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
-import onsite.app.platform.outbound.OutboundHttp;
+import onsite.app.platform.web.OutboundHttp;
 
 /// Sends one HTTP request to a model's server. It never follows a redirect, so a key only goes to the address that was
 /// entered.

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Properties;
 import onsite.app.platform.store.StoreException;
-import onsite.app.platform.terminal.AtomicFile;
+import onsite.app.platform.text.AtomicFile;
 import onsite.localmodels.speech.Recognizers;
 
 /// The server that transcribes speech instead of the built-in model. Like [LanguageModelSettings], it's in a file that

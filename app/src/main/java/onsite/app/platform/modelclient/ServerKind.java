@@ -1,7 +1,7 @@
 package onsite.app.platform.modelclient;
 
 import java.net.URI;
-import onsite.app.platform.outbound.OutboundHttp;
+import onsite.app.platform.web.OutboundHttp;
 
 /// Decides which of LangChain4j's clients talks to a server, and how.
 enum ServerKind {

@@ -6,7 +6,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import onsite.app.platform.attempts.PracticeEntry;
+import onsite.app.platform.registry.PracticeEntry;
 
 /// Detects practice that was timestamped by a clock running ahead, and moves it into the past. The journal is left
 /// unchanged, because the current clock may be the wrong one.

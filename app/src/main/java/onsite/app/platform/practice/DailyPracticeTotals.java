@@ -1,7 +1,7 @@
 package onsite.app.platform.practice;
 
-import onsite.app.platform.attempts.PracticeEntry;
-import onsite.app.platform.lessons.Lesson;
+import onsite.app.platform.registry.Lesson;
+import onsite.app.platform.registry.PracticeEntry;
 import onsite.coach.memory.Rating;
 import onsite.exercise.ExerciseId;
 

@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import onsite.app.platform.attempts.PracticeEntry;
+import onsite.app.platform.registry.PracticeEntry;
 import onsite.app.platform.store.TimeZoneLog.Itinerary;
 import onsite.coach.memory.Rating;
 import onsite.coach.memory.ReviewScheduler;

@@ -3,7 +3,7 @@ package onsite.app.platform.practice;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
-import onsite.app.platform.attempts.PracticeEntry;
+import onsite.app.platform.registry.PracticeEntry;
 import onsite.coach.memory.Rating;
 import onsite.coach.memory.ReviewState;
 import onsite.coach.memory.StudyDay;

@@ -2,7 +2,7 @@ package onsite.app.platform.practice;
 
 import java.time.Instant;
 import java.util.List;
-import onsite.app.platform.attempts.PracticeEntry;
+import onsite.app.platform.registry.PracticeEntry;
 import onsite.app.platform.store.Journal;
 import onsite.app.platform.store.LenientRowReader;
 import onsite.app.platform.store.PersonId;

@@ -5,9 +5,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import onsite.app.platform.lessons.Lesson;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.registry.ExerciseStage;
+import onsite.app.platform.registry.Lesson;
+import onsite.app.platform.registry.Recommendation;
 import onsite.exercise.ExerciseId;
 
 /// A user's ranked recommendations. Every page takes the first one that suits it, so they all agree. The methods return

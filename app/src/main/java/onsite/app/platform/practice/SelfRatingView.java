@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import onsite.app.platform.registry.Recommendation;
 import onsite.app.platform.text.DurationFormat;
 import onsite.coach.memory.Rating;
 import onsite.coach.memory.ReviewScheduler;

@@ -5,4 +5,4 @@
   @if(rate.undoable())<button class="link">Undo</button>@endif
 </form>
 @endif
-@if(rate.next().isPresent())@template.platform.practice.next(next = rate.next().get(), size = "low")@endif
+@if(rate.next().isPresent())@template.platform.registry.next(next = rate.next().get(), size = "low")@endif

@@ -1,5 +1,5 @@
 @param String title
 @param java.util.List<String> lines
 @if(!lines.isEmpty())
-@template.platform.web.fold(title = title, content = @`<div class="inside prose"><ul>@for(String line : lines)<li>${line}</li>@endfor</ul></div>`)
+@template.platform.html.fold(title = title, content = @`<div class="inside prose"><ul>@for(String line : lines)<li>${line}</li>@endfor</ul></div>`)
 @endif

@@ -1,6 +1,6 @@
-@import onsite.app.platform.web.Tab
+@import onsite.app.platform.html.Tab
 @param String current
-@template.platform.web.tabs(
+@template.platform.html.tabs(
     label = "Progress",
     tabs = java.util.List.of(new Tab("Readiness", "/progress"), new Tab("Topics", "/roadmap"), new Tab("Submissions", "/submissions")),
     current = "/" + current)

@@ -3,13 +3,13 @@
 !{var tabs = chrome.kinds().get();}
 <nav class="subnav with-more" aria-label="Practice">
   <div>
-    @template.platform.web.tab-links(tabs = tabs.shown(current), current = current)
+    @template.platform.html.tab-links(tabs = tabs.shown(current), current = current)
   </div>
   @if(!tabs.folded(current).isEmpty())
     <details class="more">
       <summary>More</summary>
       <div>
-        @template.platform.web.tab-links(tabs = tabs.folded(current), current = current)
+        @template.platform.html.tab-links(tabs = tabs.folded(current), current = current)
       </div>
     </details>
   @endif

@@ -3,7 +3,6 @@ package onsite.app.platform.problemlists;
 import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
-import onsite.app.platform.registry.ProblemQuery;
 
 /// Picks a random problem from a list, preferring unsolved ones.
 public final class RandomProblemPicker {

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import onsite.app.platform.registry.ProblemQuery.State;
+import onsite.app.platform.problemlists.ProblemQuery.State;
 import onsite.app.platform.store.SubmissionHistory.Standing;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;

@@ -3,7 +3,7 @@ package onsite.app.platform.registry;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
-import onsite.app.platform.web.Tab;
+import onsite.app.platform.html.Tab;
 import onsite.exercise.Category;
 import onsite.exercise.ExerciseInfo;
 

@@ -3,7 +3,7 @@ package onsite.app.platform.registry;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import onsite.app.platform.web.ExerciseThumbnail;
+import onsite.app.platform.html.ExerciseThumbnail;
 import onsite.exercise.Difficulty;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.ExerciseInfo;

@@ -1,8 +1,6 @@
 package onsite.app.platform.report;
 
 import java.util.List;
-import onsite.app.platform.submissions.VerdictBadge;
-import onsite.app.platform.submissions.VerdictSummary;
 import onsite.exercise.Judgement;
 import onsite.exercise.Judgement.CompilerMessage;
 import onsite.exercise.Judgement.Failure;

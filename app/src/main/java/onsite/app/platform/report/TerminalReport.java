@@ -1,7 +1,7 @@
 package onsite.app.platform.report;
 
 import java.util.List;
-import onsite.app.platform.terminal.TerminalColors;
+import onsite.app.platform.text.TerminalColors;
 import onsite.app.platform.text.TextLayout;
 
 /// Renders a [Report] for the terminal.

@@ -2,7 +2,7 @@
 @import java.util.function.Function
 @import onsite.app.platform.report.ReportBlock
 @import onsite.app.platform.text.DisplaySanitizer
-@import onsite.app.platform.web.Html
+@import onsite.app.platform.html.Html
 @param List<ReportBlock> blocks
 @param Function<ReportBlock.Figure, Html> figures
 @param String prefix = "evidence-"
@@ -13,7 +13,7 @@
 @elseif(block instanceof ReportBlock.Note note)
 <p class="hint-line" id="${note.id()}">${DisplaySanitizer.of(note.text())}</p>
 @elseif(block instanceof ReportBlock.Output output)
-@template.platform.submissions.printed(text = DisplaySanitizer.of(output.text()))
+@template.platform.report.printed(text = DisplaySanitizer.of(output.text()))
 @elseif(block instanceof ReportBlock.Items list)
 <section>
   <h2>${list.title()}</h2>
@@ -59,7 +59,7 @@
 @elseif(block instanceof ReportBlock.Diff diff)
 <details class="more" open="${diff.open()}">
   <summary>${diff.file()} <span class="muted">${diff.change()}</span></summary>
-  @template.platform.web.diff(diff = diff.diff(), label = "Changes in " + diff.file(), caption = "Lines removed and added in " + diff.file())
+  @template.platform.html.diff(diff = diff.diff(), label = "Changes in " + diff.file(), caption = "Lines removed and added in " + diff.file())
 </details>
 @else
 ${figures.apply((ReportBlock.Figure) block)}

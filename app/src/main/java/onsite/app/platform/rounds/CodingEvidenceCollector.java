@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import onsite.app.platform.pasted.ProblemLookup;
+import onsite.app.platform.registry.ProblemLookup;
 import onsite.app.platform.store.StoredSubmission;
 import onsite.coach.mock.CodingEvidence;
 import onsite.coach.mock.CodingEvidence.Attempt;

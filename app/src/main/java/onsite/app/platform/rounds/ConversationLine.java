@@ -1,8 +1,8 @@
 package onsite.app.platform.rounds;
 
 import java.util.List;
-import onsite.app.platform.web.Html;
-import onsite.app.platform.web.Markdown;
+import onsite.app.platform.html.Html;
+import onsite.app.platform.html.Markdown;
 import onsite.interviewer.Line;
 import onsite.interviewer.Reply;
 import onsite.interviewer.SaidLine;

@@ -4,7 +4,7 @@ import java.util.Optional;
 import onsite.coach.mock.Measurement;
 
 /// Finds the facts about one exercise of a round, and the ceiling that they set on its grade. Most kinds of round use
-/// a [RoundRule].
+/// a [StandardMeasure].
 @FunctionalInterface
 public interface Measure {
     /// @param scorer finds the exercise's submissions and verdicts

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
-import onsite.app.platform.pasted.ProblemLookup;
+import onsite.app.platform.registry.ProblemLookup;
 import onsite.app.platform.store.Journal;
 import onsite.app.platform.store.StoredSubmission;
 import onsite.app.platform.store.SubmissionId;
@@ -81,7 +81,7 @@ public final class RoundScorer {
     List<RoundExerciseState> measurable(RoundState round) {
         return round.gradedItems().stream()
                 .filter(item ->
-                        round.plan().shared() ? item.isProblem() : measures.apply(item.plan()) != RoundRule.WORDS)
+                        round.plan().shared() ? item.isProblem() : measures.apply(item.plan()) != StandardMeasure.WORDS)
                 .toList();
     }
 
@@ -215,7 +215,7 @@ public final class RoundScorer {
     boolean wasNeverEntered(RoundState round) {
         return !round.ended()
                 && round.items().stream()
-                        .allMatch(item -> measures.apply(item.plan()) == RoundRule.REPORTED
+                        .allMatch(item -> measures.apply(item.plan()) == StandardMeasure.REPORTED
                                 && item.room().isEmpty());
     }
 }

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import onsite.app.platform.attempts.PracticeEntry;
+import onsite.app.platform.registry.PracticeEntry;
 import onsite.app.platform.rounds.MockEventLog.Event;
 import onsite.app.platform.store.SessionId;
 import onsite.coach.memory.Rating;

@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
-import onsite.app.platform.attempts.HintLog;
-import onsite.app.platform.attempts.HintLog.Help;
+import onsite.app.platform.registry.HintLog;
+import onsite.app.platform.registry.HintLog.Help;
 import onsite.app.platform.store.Journal;
 
 /// Looks up where a round stood at an earlier moment: its timer, and the help that the candidate had by then.

@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import onsite.app.platform.pasted.PastedProblems;
+import onsite.app.platform.registry.PastedProblems;
 import onsite.app.platform.store.PersonId;
 import onsite.app.platform.store.Store;
 import onsite.exercise.ExerciseId;

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import javax.sql.DataSource;
-import onsite.app.platform.pasted.PastedProblem;
+import onsite.app.platform.registry.PastedProblem;
 import onsite.app.platform.store.GroupScope;
 import onsite.app.platform.store.PersonId;
 import onsite.app.platform.store.Store;

@@ -13,17 +13,17 @@ import onsite.exercise.TestScope;
 sealed interface JudgingQueue extends AutoCloseable permits InMemoryJudgingQueue, DatabaseJudgingQueue {
     /// Admission control; call it before adding.
     ///
-    /// @throws onsite.app.platform.refusal.RefusalException if the queue isn't accepting submissions
+    /// @throws onsite.app.platform.text.RefusalException if the queue isn't accepting submissions
     void admit();
 
     /// Stores the submission, which guarantees that it will get a verdict.
     ///
-    /// @throws onsite.app.platform.refusal.RefusalException if this user has too many waiting
+    /// @throws onsite.app.platform.text.RefusalException if this user has too many waiting
     void add(PersonId person, SubmissionId id, Submission submission, TestScope scope);
 
     /// Enqueues a stored submission that has no verdict.
     ///
-    /// @throws onsite.app.platform.refusal.RefusalException if this user has too many waiting
+    /// @throws onsite.app.platform.text.RefusalException if this user has too many waiting
     void add(StoredSubmission stored);
 
     /// @return empty unless a verdict or an explanation is pending

@@ -12,9 +12,8 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import onsite.app.platform.refusal.RefusalException;
-import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.store.PersonId;
+import onsite.app.platform.text.Refusals;
 import onsite.runner.RoundRobinUserQueue;
 
 /// Runs work that isn't a submission on this server, such as a lesson's example or a recording. People take

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.function.Supplier;
 import onsite.app.platform.store.DataFolder;
-import onsite.app.platform.terminal.BadInputException;
+import onsite.app.platform.text.BadInputException;
 
 /// The user's permission to run code without a sandbox. It's a file in the data folder, so the server and the command
 /// line share it. It has no effect where the sandbox works.

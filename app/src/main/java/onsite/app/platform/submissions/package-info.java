@@ -1,9 +1,7 @@
-/// Accepts submissions, has them judged, and shows the results.
+/// Accepts submissions, and has them judged.
 ///
 /// In: a [onsite.exercise.Submission] with its [onsite.exercise.TestScope]. Out: an id as soon as the submission is
-/// stored, events while it's judged ([SubmissionEvent]), and its judgement. [ResultViewBuilder] builds the view of a
-/// result, and `frame.jte` is the layout that all exercise types share. [ExamplePictures] has the data from
-/// which the browser draws examples and failing inputs.
+/// stored, events while it's judged ([SubmissionEvent]), and its judgement. `onsite.app.platform.report` shows it.
 ///
 /// A submission survives a crash, because it's stored before it's acknowledged. [SubmissionService] resumes interrupted
 /// judging after the next start, or another server on the same data folder does.

@@ -1,8 +1,11 @@
-/// Text and JSON formatting, shared by pages, commands and the API.
+/// Text for people and programs, shared by pages, commands and the API. Doesn't depend on HTTP or SQL.
 ///
-/// In: engine results, such as a [onsite.exercise.Judgement]. Out: sentences about complexity ([ComplexityDescriber]),
-/// human-readable numbers, and the JSON of a judgement ([JudgementJson]) or of any other record ([RecordJson]). [Json]
-/// holds the shared mapper. Doesn't depend on HTTP, SQL or the terminal.
+/// - Formats: sentences about complexity ([ComplexityDescriber]), and the JSON of a judgement ([JudgementJson]) or of
+///   any other record ([RecordJson]). [Json] holds the shared mapper.
+/// - The [Terminal], in 80 columns: results on stdout, progress on stderr, and colors only on a TTY. [ExitCode] has the
+///   exit codes.
+/// - A [RefusalException] declines what somebody asked for, with a sentence that says why. The web server turns it into
+///   an error response, and a command prints its message.
 @NullMarked
 package onsite.app.platform.text;
 

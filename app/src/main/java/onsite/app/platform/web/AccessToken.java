@@ -9,7 +9,7 @@ import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.Optional;
 import onsite.app.platform.store.DataFolder;
-import onsite.app.platform.terminal.AtomicFile;
+import onsite.app.platform.text.AtomicFile;
 import onsite.catalog.file.Sha256Builder;
 import org.slf4j.LoggerFactory;
 

@@ -3,7 +3,7 @@ package onsite.app.platform.web;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.util.function.Supplier;
-import onsite.app.platform.refusal.Refusals;
+import onsite.app.platform.text.Refusals;
 
 /// Serves scripts, styles and icons.
 public record AssetPages(Supplier<Assets> latest) implements Routes {

@@ -19,6 +19,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import onsite.app.platform.html.Html;
 import onsite.app.platform.text.Json;
 import onsite.catalog.file.Sha256Builder;
 

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import onsite.app.platform.refusal.Refusals;
+import onsite.app.platform.text.Refusals;
 import onsite.catalog.file.Sha256Builder;
 import onsite.coach.memory.Rating;
 

@@ -7,11 +7,11 @@ import io.javalin.security.RouteRole;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import onsite.app.platform.refusal.Refusals;
 import onsite.app.platform.store.DatabaseState;
 import onsite.app.platform.store.PersonId;
 import onsite.app.platform.store.Store;
 import onsite.app.platform.store.erasure.ErasureLog;
+import onsite.app.platform.text.Refusals;
 
 /// Refuses a request from a page that belongs to another journal. `early.js` adds the [PageJournal#id] to every `fetch`
 /// and every form. A program sends none, and isn't checked. Add this after the routes that authenticate.

@@ -3,6 +3,9 @@ package onsite.app.platform.web;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import onsite.app.platform.html.FoldedTabs;
+import onsite.app.platform.html.NotePanel;
+import onsite.app.platform.html.TutorLink;
 
 /// The model of the layout around every page.
 ///

@@ -4,6 +4,7 @@ import io.javalin.http.Context;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import onsite.app.platform.html.Page;
 
 /// Cuts the requested [Page] out of a list. A number out of range gives the nearest page, and anything else the first.
 ///

@@ -2,8 +2,8 @@ package onsite.app.platform.web;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import onsite.app.platform.refusal.RefusalException;
-import onsite.app.platform.refusal.RefusalReason;
+import onsite.app.platform.text.RefusalException;
+import onsite.app.platform.text.RefusalReason;
 
 /// An HTTP error response (RFC 9457).
 ///

@@ -12,9 +12,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
-import onsite.app.platform.refusal.RefusalException;
-import onsite.app.platform.refusal.RefusalReason;
-import onsite.app.platform.refusal.Refusals;
+import onsite.app.platform.text.RefusalException;
+import onsite.app.platform.text.RefusalReason;
+import onsite.app.platform.text.Refusals;
 import onsite.app.platform.text.TextFileDecoder;
 import onsite.exercise.text.HumanFormat;
 

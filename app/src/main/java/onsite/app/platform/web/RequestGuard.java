@@ -9,9 +9,9 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import onsite.app.platform.refusal.RefusalException;
-import onsite.app.platform.refusal.RefusalReason;
-import onsite.app.platform.refusal.Refusals;
+import onsite.app.platform.text.RefusalException;
+import onsite.app.platform.text.RefusalReason;
+import onsite.app.platform.text.Refusals;
 import org.jspecify.annotations.Nullable;
 
 /// Checks every request before it reaches a route.

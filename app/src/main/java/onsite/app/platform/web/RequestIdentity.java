@@ -2,8 +2,8 @@ package onsite.app.platform.web;
 
 import io.javalin.http.Context;
 import java.util.Optional;
-import onsite.app.platform.refusal.RefusalException;
-import onsite.app.platform.refusal.RefusalReason;
+import onsite.app.platform.text.RefusalException;
+import onsite.app.platform.text.RefusalReason;
 
 /// The identity behind a request. Templates get it from [PageLayout#visitor].
 ///

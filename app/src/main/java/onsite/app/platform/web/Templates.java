@@ -14,6 +14,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
+import onsite.app.platform.html.FoldedTabs;
+import onsite.app.platform.html.Html;
+import onsite.app.platform.html.NotePanel;
+import onsite.app.platform.html.TutorLink;
 import onsite.app.platform.store.StoreException;
 
 /// Renders the templates, which link to the scripts and styles.
@@ -106,7 +110,7 @@ public final class Templates {
 
     /// Renders a template without a page around it.
     ///
-    /// @param template its package and name, such as `platform/submissions/result`
+    /// @param template its package and name, such as `platform/report/result`
     public void render(Context context, String template, Map<String, Object> parameters) {
         // Browsers may store a page, but must revalidate it.
         context.header("Cache-Control", RequestIdentity.of(context).inGroup() ? "private, no-cache" : "no-cache")

@@ -5,7 +5,7 @@
 @param String noun = "text"
 <div class="draft" id="${of}-draft" data-address="${draft.address()}" data-stored="${draft.json()}"
      data-bytes-max="${draft.bytesMax()}" data-noun="${noun}" data-has-versions="${draft.hasVersions()}">
-  @template.platform.web.conflict(prefix = of + "-", noun = noun)
+  @template.platform.html.conflict(prefix = of + "-", noun = noun)
   <div class="draft-state with-script">
     <span class="saved" id="${of}-saved"></span>
     <button type="button" class="plain small" id="${of}-show-versions" aria-haspopup="dialog" hidden>Versions</button>

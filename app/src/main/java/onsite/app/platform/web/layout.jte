@@ -1,6 +1,6 @@
 @import onsite.app.platform.web.PageLayout
 @import onsite.app.platform.web.PageLayout.Section
-@import onsite.app.platform.web.Icons
+@import onsite.app.platform.html.Icons
 @import onsite.app.platform.web.SandboxStatus
 @param PageLayout chrome
 @param gg.jte.Content content

@@ -1,6 +1,6 @@
-@import onsite.app.platform.web.Icons
+@import onsite.app.platform.html.Icons
 @param onsite.app.platform.web.PageLayout chrome
-@param onsite.app.platform.web.NotePanel note
+@param onsite.app.platform.html.NotePanel note
 <section class="own-note" aria-label="Your star and note">
   <form method="post" action="${note.address()}/star" id="star" data-parts="star" data-focus="star-button">
     <button class="plain small" id="star-button" name="starred" value="${note.starred() ? "no" : "yes"}"

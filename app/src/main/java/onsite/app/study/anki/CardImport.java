@@ -4,9 +4,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import onsite.app.platform.importpreview.ImportPreview;
-import onsite.app.platform.importpreview.PendingImport;
 import onsite.app.platform.store.Journal;
+import onsite.app.study.importpreview.ImportPreview;
+import onsite.app.study.importpreview.PendingImport;
 import onsite.exercise.text.HumanFormat;
 
 /// The cards of an Anki file that a journal doesn't have yet.

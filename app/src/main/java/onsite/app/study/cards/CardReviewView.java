@@ -3,9 +3,9 @@ package onsite.app.study.cards;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import onsite.app.platform.practice.Recommendation;
+import onsite.app.platform.html.Html;
 import onsite.app.platform.practice.SelfRatingView;
-import onsite.app.platform.web.Html;
+import onsite.app.platform.registry.Recommendation;
 
 /// The view model of the flashcard page: the current card, or why there is none.
 ///

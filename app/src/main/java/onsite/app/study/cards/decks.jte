@@ -31,7 +31,7 @@
     </li>
     @endfor
   </ul>
-  @template.platform.web.pager(links = decks.links(), name = "Your decks")
+  @template.platform.html.pager(links = decks.links(), name = "Your decks")
   @if(removed.total() > 0)
   <ul class="notes" id="removed">
     @for(var name : removed.items())
@@ -44,7 +44,7 @@
     </li>
     @endfor
   </ul>
-  @template.platform.web.pager(links = removed.links(), name = "Removed decks")
+  @template.platform.html.pager(links = removed.links(), name = "Removed decks")
   @endif
   <p class="hint-line">
     @if(view.decks().isEmpty())You have no decks.@endif

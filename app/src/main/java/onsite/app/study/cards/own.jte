@@ -13,7 +13,7 @@
   </header>
   <form method="post" action="/cards/${view.id()}${isNew ? "" : view.listQuery()}" class="stack" id="card-form" autocomplete="off">
     @template.platform.web.form-draft(chrome = chrome, name = "card." + (isNew ? "new" : view.id()), form = "card-form", noun = "card")
-    @if(!form.complaint("seen").isEmpty())@template.platform.web.outdated(address = "/cards/" + view.id())@endif
+    @if(!form.complaint("seen").isEmpty())@template.platform.html.outdated(address = "/cards/" + view.id())@endif
     <input type="hidden" name="seen" value="${view.seen()}">
     @for(var side : java.util.List.of("question", "answer"))
     !{var complaint = form.complaint(side);}
@@ -53,7 +53,7 @@
         </form>
       </li>
     @endfor</ul>
-    @template.platform.web.pager(links = view.cards().links(), name = "Your cards")
+    @template.platform.html.pager(links = view.cards().links(), name = "Your cards")
   </section>
   @endif
   <p class="hint-line">

@@ -1,5 +1,5 @@
 @import onsite.app.platform.web.PageLayout
-@import onsite.app.platform.web.Icons
+@import onsite.app.platform.html.Icons
 @import onsite.app.study.cards.CardReviewView
 @param PageLayout chrome
 @param CardReviewView view
@@ -77,7 +77,7 @@
     <h2 class="spoken" tabindex="-1" autofocus="${view.done() > 0}" aria-describedby="later">${view.done() > 0 ? "That's all for now" : "No cards are due"}</h2>
     <p class="lead" id="later">@if(view.later().isEmpty())There are no cards yet.@else The next card is due in ${view.later()}.@endif</p>
   </div>
-  @if(view.done() > 0 && view.next().isPresent())@template.platform.practice.next(next = view.next().get(), size = "low")@endif
+  @if(view.done() > 0 && view.next().isPresent())@template.platform.registry.next(next = view.next().get(), size = "low")@endif
   @endif
 </div>
 `)

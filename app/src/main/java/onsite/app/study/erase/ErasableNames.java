@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
-import onsite.app.platform.lessons.LessonCatalog;
+import onsite.app.platform.registry.LessonCatalog;
 import onsite.app.platform.store.erasure.Erasable;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.ExerciseInfo;

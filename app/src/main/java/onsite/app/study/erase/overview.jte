@@ -10,11 +10,11 @@
     @if(!view.notice().isEmpty())<p class="notice" role="status">${view.notice()}</p>@endif
   </header>
   @if(view.groups().isEmpty())
-  @template.platform.web.empty(title = "Nothing to delete", text = "Your code, rounds, notes, cards, stories, applications and offers show up here.")
+  @template.platform.html.empty(title = "Nothing to delete", text = "Your code, rounds, notes, cards, stories, applications and offers show up here.")
   @else
   <div class="folds">
     @for(var group : view.groups())
-    @template.platform.web.fold(title = group.title() + " (" + group.items().total() + ")", open = group.open(), content = @`
+    @template.platform.html.fold(title = group.title() + " (" + group.items().total() + ")", open = group.open(), content = @`
     <div class="inside" id="${group.id()}">
       <ul class="tasks">
         @for(var item : group.items().items())
@@ -26,7 +26,7 @@
         </div></li>
         @endfor
       </ul>
-      @template.platform.web.pager(links = group.items().links(), name = group.title())
+      @template.platform.html.pager(links = group.items().links(), name = group.title())
     </div>
     `)
     @endfor

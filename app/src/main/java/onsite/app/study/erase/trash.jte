@@ -12,7 +12,7 @@
     @if(!view.notice().isEmpty())<p class="notice" role="status">${view.notice()}</p>@endif
   </header>
   @if(view.items().total() == 0)
-  @template.platform.web.empty(title = "The Trash is empty", text = "Nothing that you've deleted is left.")
+  @template.platform.html.empty(title = "The Trash is empty", text = "Nothing that you've deleted is left.")
   @else
   <section aria-label="Deleted things">
     <ul class="tasks" id="deleted">
@@ -27,7 +27,7 @@
       </div></li>
       @endfor
     </ul>
-    @template.platform.web.pager(links = view.items().links(), name = "Trash")
+    @template.platform.html.pager(links = view.items().links(), name = "Trash")
   </section>
   <p><a class="button" href="${TrashPages.EMPTY}">Empty the Trash…</a></p>
   @endif

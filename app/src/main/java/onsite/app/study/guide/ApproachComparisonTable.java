@@ -1,8 +1,8 @@
 package onsite.app.study.guide;
 
 import java.util.Optional;
-import onsite.app.platform.web.Html;
-import onsite.app.platform.web.Markdown;
+import onsite.app.platform.html.Html;
+import onsite.app.platform.html.Markdown;
 import onsite.exercise.Problem;
 import org.commonmark.ext.gfm.tables.TableBlock;
 import org.commonmark.ext.gfm.tables.TableBody;

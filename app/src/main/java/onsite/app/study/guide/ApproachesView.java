@@ -1,9 +1,9 @@
 package onsite.app.study.guide;
 
 import java.util.List;
-import onsite.app.platform.lessons.ReferencePage;
-import onsite.app.platform.registry.ProblemQuery;
-import onsite.app.platform.web.Html;
+import onsite.app.platform.html.Html;
+import onsite.app.platform.problemlists.ProblemQuery;
+import onsite.app.platform.registry.ReferencePage;
 import onsite.exercise.Difficulty;
 
 /// View model of "When to use which" for one category or topic.

@@ -13,7 +13,7 @@
     @if(unsolved.size() == view.entries().size())
     @for(var entry : unsolved)@template.study.guide.approach(entry = entry)@endfor
     @elseif(!unsolved.isEmpty())
-    @template.platform.web.fold(
+    @template.platform.html.fold(
         title = "Not solved yet",
         note = String.valueOf(unsolved.size()),
         content = @`<div class="inside"><div class="folds">@for(var entry : unsolved)@template.study.guide.approach(entry = entry)@endfor</div></div>`)

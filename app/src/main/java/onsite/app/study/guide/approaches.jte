@@ -8,7 +8,7 @@
   <h1>When to use which</h1>
   <p class="lead">Compare the approaches to each problem: what they cost, and when to choose each one. Solutions to problems you haven't solved stay hidden until you open them.</p>
   @if(view.isEmpty())
-  @template.platform.web.empty(
+  @template.platform.html.empty(
       title = "Nothing to compare",
       text = "No editorial in the content folder has a table of approaches.",
       action = "Open Setup",
@@ -17,12 +17,12 @@
   <ul class="tiles" aria-label="Chapters">
     @for(var row : view.categories())
     <li>
-      <a href="${row.address()}">@template.platform.web.sketch(sketch = onsite.app.platform.web.ExerciseThumbnail.ofChapter("problem", row.label()))
+      <a href="${row.address()}">@template.platform.html.sketch(sketch = onsite.app.platform.html.ExerciseThumbnail.ofChapter("problem", row.label()))
         <b>${row.label()}</b><span>${row.approaches()} approaches to ${onsite.exercise.text.HumanFormat.count(row.problems(), "problem", "problems")}</span></a>
     </li>
     @endfor
   </ul>
-  <div class="folds guide">@template.platform.web.fold(title = "By topic", content = @`
+  <div class="folds guide">@template.platform.html.fold(title = "By topic", content = @`
     <p class="list-links inside">@for(var topic : view.topics())<a href="${topic.address()}">${topic.name()}</a> @endfor</p>
   `)</div>
   @endif

@@ -1,6 +1,6 @@
-@import onsite.app.platform.lessons.ReferencePage
+@import onsite.app.platform.registry.ReferencePage
 @import onsite.app.platform.web.PageLayout
-@import onsite.app.platform.web.Markdown
+@import onsite.app.platform.html.Markdown
 @param PageLayout chrome
 @param ReferencePage view
 @template.platform.web.layout(chrome = chrome, content = @`

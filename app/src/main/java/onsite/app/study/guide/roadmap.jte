@@ -6,13 +6,13 @@
   <h1>Topics</h1>
   <div class="list-head"><h2>Algorithms</h2>@if(!view.others().isEmpty())<a href="#beyond">Beyond algorithms</a>@endif</div>
   @if(view.broken())
-  @template.platform.web.empty(
+  @template.platform.html.empty(
       title = "The roadmap can't be read",
       text = "Its file contains a mistake. You can still solve problems.",
       action = "See what to fix",
       address = "/setup#content")
   @elseif(view.topics().isEmpty())
-  @template.platform.web.empty(
+  @template.platform.html.empty(
       title = "No roadmap",
       text = "The content folder has no roadmap.yaml. You can still solve problems.",
       action = "See all problems",
@@ -24,12 +24,12 @@
   <div class="folds guide">
     @if(!view.topics().isEmpty())
     <div class="wide-only">
-      @template.platform.web.fold(title = "How topics build on each other", content = @`
+      @template.platform.html.fold(title = "How topics build on each other", content = @`
         @template.study.guide.topic-graph(drawn = view.drawn().get(), current = view.current())
       `)
     </div>
     @endif
-    @template.platform.web.fold(title = "By category and difficulty", content = @`
+    @template.platform.html.fold(title = "By category and difficulty", content = @`
       <div class="inside">@template.study.guide.bars(bars = view.bars())</div>
     `)
   </div>

@@ -1,7 +1,7 @@
 @param onsite.app.study.guide.RoadmapView view
 <div class="folds guide topic-rows">
   @for(var group : view.groups())
-  @template.platform.web.fold(title = group.standing().label(), note = group.count(), open = group.open(), content = @`
+  @template.platform.html.fold(title = group.standing().label(), note = group.count(), open = group.open(), content = @`
     <ul class="tasks">
       @for(var topic : group.topics())
       @template.study.guide.topic-row(topic = topic, rowClass = view.rowClass(topic))

@@ -3,8 +3,8 @@ package onsite.app.study.historyimport;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import onsite.app.platform.importpreview.ImportAnswers;
 import onsite.app.platform.text.Csv.Row;
+import onsite.app.study.importpreview.ImportAnswers;
 
 /// Reads a table that has a column of problems for each state, such as `To do`, `Doing` and `Done`.
 ///

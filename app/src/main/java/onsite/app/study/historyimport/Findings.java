@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import onsite.app.platform.terminal.BadInputException;
+import onsite.app.platform.text.BadInputException;
 import onsite.app.platform.text.DisplaySanitizer;
 import onsite.app.platform.text.TextLayout;
 import onsite.exercise.text.HumanFormat;

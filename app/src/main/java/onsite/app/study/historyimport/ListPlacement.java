@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import onsite.app.platform.problemlists.ListedProblem;
 import onsite.app.platform.problemlists.MissingProblem;
-import onsite.app.platform.problemlists.PersonalList;
+import onsite.app.platform.registry.PersonalList;
 import onsite.exercise.Problem;
 import onsite.exercise.Slug;
 

@@ -10,9 +10,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import onsite.app.platform.importpreview.ImportAnswers;
 import onsite.app.study.historyimport.EntryParser.Named;
 import onsite.app.study.historyimport.NearestTitles.Closeness;
+import onsite.app.study.importpreview.ImportAnswers;
 
 /// Reads a list in which a line has numbers and ranges, a title with or without its number, or links. It may also have
 /// a date, a difficulty and a status.

@@ -8,13 +8,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import onsite.app.platform.importpreview.ImportAnswers;
-import onsite.app.platform.importpreview.ImportQuestion.Choice;
 import onsite.app.platform.registry.CustomExercise;
 import onsite.app.platform.text.DisplaySanitizer;
 import onsite.app.study.historyimport.Mention.Origin;
 import onsite.app.study.historyimport.NearestTitles.Closeness;
 import onsite.app.study.historyimport.ProblemIndex.Entry;
+import onsite.app.study.importpreview.ImportAnswers;
+import onsite.app.study.importpreview.ImportQuestion.Choice;
 
 /// Decides which problem a mention means, from its number, its title, and the functions in its code. If they disagree,
 /// or only hint at a problem, it asks.

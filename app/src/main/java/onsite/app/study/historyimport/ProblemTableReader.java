@@ -9,14 +9,14 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import onsite.app.platform.importpreview.ImportAnswers;
-import onsite.app.platform.importpreview.ImportQuestion.Choice;
-import onsite.app.platform.terminal.BadInputException;
+import onsite.app.platform.text.BadInputException;
 import onsite.app.platform.text.Csv.Row;
 import onsite.app.platform.text.DisplaySanitizer;
 import onsite.app.platform.text.TableReader;
 import onsite.app.platform.text.TextLayout;
 import onsite.app.study.historyimport.EntryParser.Named;
+import onsite.app.study.importpreview.ImportAnswers;
+import onsite.app.study.importpreview.ImportQuestion.Choice;
 import onsite.exercise.KebabCaseEnum;
 import onsite.exercise.text.HumanFormat;
 

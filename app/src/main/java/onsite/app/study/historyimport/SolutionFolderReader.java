@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import onsite.app.platform.command.InputFile;
-import onsite.app.platform.terminal.BadInputException;
+import onsite.app.platform.text.BadInputException;
 import onsite.app.platform.text.TextFileDecoder;
 
 /// Reads a folder's solutions and their commit dates. Follows no links inside it.

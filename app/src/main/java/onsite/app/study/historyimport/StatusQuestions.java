@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import onsite.app.platform.importpreview.ImportAnswers;
-import onsite.app.platform.importpreview.ImportQuestion.Choice;
 import onsite.app.platform.text.DisplaySanitizer;
+import onsite.app.study.importpreview.ImportAnswers;
+import onsite.app.study.importpreview.ImportQuestion.Choice;
 
 /// Asks whether something in a list means that a problem is solved. A result is empty while its question is open.
 record StatusQuestions(ImportAnswers answers) {

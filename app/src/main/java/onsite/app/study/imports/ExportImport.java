@@ -3,10 +3,10 @@ package onsite.app.study.imports;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Predicate;
-import onsite.app.platform.importpreview.ImportPreview;
-import onsite.app.platform.importpreview.PendingImport;
 import onsite.app.platform.store.export.ImportConflict;
 import onsite.app.platform.store.export.LoadedExport;
+import onsite.app.study.importpreview.ImportPreview;
+import onsite.app.study.importpreview.PendingImport;
 
 /// The part of an export that a journal doesn't have yet.
 ///

@@ -7,11 +7,11 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import onsite.app.platform.importpreview.ImportQuestion;
-import onsite.app.platform.importpreview.ImportQuestion.Choice;
 import onsite.app.platform.text.TextFileDecoder;
 import onsite.app.study.anki.AnkiImport;
 import onsite.app.study.historyimport.HistoryReader;
+import onsite.app.study.importpreview.ImportQuestion;
+import onsite.app.study.importpreview.ImportQuestion.Choice;
 import onsite.exercise.KebabCaseEnum;
 
 /// The kinds of input that an import takes.

@@ -8,11 +8,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import onsite.app.platform.importpreview.ImportPreview;
 import onsite.app.platform.store.export.ImportConflict;
 import onsite.app.platform.store.export.ImportLog;
 import onsite.app.platform.store.export.ImportResult;
 import onsite.app.platform.text.TextLayout;
+import onsite.app.study.importpreview.ImportPreview;
 import onsite.exercise.text.HumanFormat;
 
 /// Describes an import's result, for the terminal and the page.

@@ -3,10 +3,10 @@ package onsite.app.study.imports;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
-import onsite.app.platform.importpreview.ImportPreview;
-import onsite.app.platform.importpreview.ImportQuestion;
 import onsite.app.platform.text.SizeLimit;
 import onsite.app.study.historyimport.ImportedVerdicts;
+import onsite.app.study.importpreview.ImportPreview;
+import onsite.app.study.importpreview.ImportQuestion;
 
 /// The page for imports.
 ///

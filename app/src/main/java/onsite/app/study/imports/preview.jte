@@ -1,4 +1,4 @@
-@param onsite.app.platform.importpreview.ImportPreview preview
+@param onsite.app.study.importpreview.ImportPreview preview
 @if(!preview.losses().isEmpty())
 <details open="${preview.losses().size() <= 20}">
   <summary>What Onsite will leave out (${preview.losses().size()})</summary>

@@ -1,4 +1,4 @@
-@param java.util.List<onsite.app.platform.importpreview.ImportQuestion> questions
+@param java.util.List<onsite.app.study.importpreview.ImportQuestion> questions
 @for(var question : questions)
 !{String id = "question-" + java.net.URLEncoder.encode(question.key(), java.nio.charset.StandardCharsets.UTF_8);}
 <div class="field">

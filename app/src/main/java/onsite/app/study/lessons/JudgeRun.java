@@ -11,7 +11,7 @@ import onsite.app.platform.context.Feature;
 import onsite.app.platform.report.GradedSubmission;
 import onsite.app.platform.report.Report;
 import onsite.app.platform.report.ReportBlock;
-import onsite.app.platform.submissions.VerdictBadge;
+import onsite.app.platform.report.VerdictBadge;
 import onsite.app.platform.submissions.VerdictOnlyGrader;
 import onsite.app.study.lessons.ClaimResult.Fact;
 import onsite.catalog.InputNotation;

@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
 import onsite.app.platform.drawing.DiagramSequence;
-import onsite.app.platform.editorial.Editorial;
-import onsite.app.platform.web.Html;
+import onsite.app.platform.editor.Editorial;
+import onsite.app.platform.html.Html;
 import onsite.systemdesign.WalkthroughQuiz.Wrong;
 
 /// One part of a lesson's page.

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import onsite.app.platform.lessons.Lesson;
+import onsite.app.platform.html.Html;
+import onsite.app.platform.registry.Lesson;
 import onsite.app.platform.report.ReportBlock;
-import onsite.app.platform.web.Html;
 import onsite.exercise.Verdict;
 
 /// The view model of a lesson's page.

@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
-import onsite.app.platform.editorial.Editorial;
+import onsite.app.platform.editor.Editorial;
 import onsite.app.platform.submissions.SharedProgramRunner;
 import onsite.catalog.snapshot.LoadedContent;
 import onsite.catalog.yaml.ErrorSink;

@@ -1,4 +1,4 @@
-@import onsite.app.platform.web.Icons
+@import onsite.app.platform.html.Icons
 @import onsite.app.study.lessons.ClaimResult
 @import onsite.app.study.lessons.LessonBlock
 @import onsite.app.study.lessons.LessonView
@@ -43,7 +43,7 @@
   @elseif(ran.result() instanceof ClaimResult.Judged judged)
   <p class="row">
     <span>The lesson's code:</span>
-    @template.platform.submissions.verdict(sign = judged.report().badge())
+    @template.platform.report.verdict(sign = judged.report().badge())
     <span>${judged.report().summary()}</span>
   </p>
   @template.platform.report.blocks(blocks = judged.report().blocks(), figures = view.figures(), prefix = id + "-")

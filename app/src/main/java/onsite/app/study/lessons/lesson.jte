@@ -25,7 +25,7 @@
     @elseif(block instanceof LessonBlock.Drawn drawn)
     @template.platform.drawing.drawing(drawing = drawn.drawing())
     @elseif(block instanceof LessonBlock.Code code)
-    @template.platform.editorial.solutions(solutions = code.tabs(), language = view.language())
+    @template.platform.editor.solutions(solutions = code.tabs(), language = view.language())
     @elseif(block instanceof LessonBlock.Calculation calculation)
     <dl class="calculation">@for(var step : calculation.steps())<dt>${step.name()}</dt><dd>${step.formula()} = <strong>${step.result()}</strong></dd>@endfor</dl>
     @elseif(block instanceof onsite.app.study.lessons.WatchedRun run)

@@ -1,12 +1,12 @@
 @import onsite.app.platform.practice.LessonProgress
-@import onsite.app.platform.web.Icons
+@import onsite.app.platform.html.Icons
 @import onsite.app.platform.web.PageLayout
 @param PageLayout chrome
 @param LessonProgress view
 @template.platform.web.layout(chrome = chrome, content = @`
 <div class="page narrow sections">
   <header><h1>Lessons</h1><p class="lead">One idea in ten minutes. Predict what will happen, then watch it run.</p></header>
-  @if(view.catalog().byChapter().isEmpty())@template.platform.web.empty(
+  @if(view.catalog().byChapter().isEmpty())@template.platform.html.empty(
       title = "No lessons",
       text = "The content folder has none. You can still practice.",
       action = "See all exercises",

@@ -1,6 +1,6 @@
 /// Lessons and worked designs: Markdown pages whose claims run. `content/lessons/README.md` describes the format.
 ///
-/// In: a [onsite.app.platform.lessons.Lesson]. [LessonParser] splits it into [LessonBlock]s, and reports mistakes with
+/// In: a [onsite.app.platform.registry.Lesson]. [LessonParser] splits it into [LessonBlock]s, and reports mistakes with
 /// their lines. Out: the page ([LessonPages]), and a task for `content check` ([LessonVerifier]).
 ///
 /// The page and the check run a block the same way: [SimulationClaim] with the simulator, and [JudgeClaim] with the

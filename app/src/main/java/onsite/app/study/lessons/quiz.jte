@@ -1,5 +1,5 @@
 @import onsite.app.study.lessons.LessonView
-@import onsite.app.platform.web.Icons
+@import onsite.app.platform.html.Icons
 @param LessonView view
 !{var questions = view.quiz().get().questions(); var lesson = view.lesson();}
 <form method="post" action="${lesson.address()}/check${view.checkFirst() ? "?check" : ""}#check" class="quiz" id="check"

@@ -1,5 +1,5 @@
 <%-- A run of the lesson's code, which watch.js records and plays. --%>
-@import onsite.app.platform.web.Icons
+@import onsite.app.platform.html.Icons
 @param onsite.app.study.lessons.WatchedRun run
 <form class="watched-run" data-problem="${run.problem().text()}" data-source="${run.source()}">
   <div class="row">

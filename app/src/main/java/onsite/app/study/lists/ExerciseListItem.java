@@ -1,11 +1,11 @@
 package onsite.app.study.lists;
 
 import java.util.Optional;
-import onsite.app.platform.practice.Recommendation;
-import onsite.app.platform.registry.ProblemQuery.State;
+import onsite.app.platform.problemlists.ExerciseSearch;
+import onsite.app.platform.problemlists.ProblemQuery.State;
+import onsite.app.platform.problemlists.SearchExcerpt;
+import onsite.app.platform.registry.Recommendation;
 import onsite.app.platform.registry.RunnableSystemListing;
-import onsite.app.platform.search.ExerciseSearch;
-import onsite.app.platform.search.SearchExcerpt;
 import onsite.exercise.ExerciseInfo;
 
 /// An exercise in a list, or a page in search results.

@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import onsite.app.platform.context.UserContext;
-import onsite.app.platform.lessons.LearningPath;
 import onsite.app.platform.practice.LessonProgress;
-import onsite.app.platform.practice.Recommendation;
 import onsite.app.platform.problemlists.ProblemList;
+import onsite.app.platform.problemlists.SearchExcerpt;
+import onsite.app.platform.registry.LearningPath;
+import onsite.app.platform.registry.Recommendation;
 import onsite.app.platform.schedule.StoredInterviewTarget;
-import onsite.app.platform.search.SearchExcerpt;
 
 /// One learning path on the page of coding problems, with links to the others.
 ///

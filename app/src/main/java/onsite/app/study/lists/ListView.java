@@ -2,10 +2,10 @@ package onsite.app.study.lists;
 
 import java.util.Locale;
 import java.util.Optional;
-import onsite.app.platform.practice.Recommendation;
+import onsite.app.platform.html.Page;
 import onsite.app.platform.problemlists.FilteredProblemList;
 import onsite.app.platform.registry.PracticeArea;
-import onsite.app.platform.web.Page;
+import onsite.app.platform.registry.Recommendation;
 
 /// The view model of one [PracticeArea]'s list.
 ///

@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import onsite.app.platform.html.Page;
 import onsite.app.platform.practice.ListProgress;
 import onsite.app.platform.problemlists.ListedProblem;
 import onsite.app.platform.problemlists.MissingProblem;
+import onsite.app.platform.problemlists.ProblemQuery;
 import onsite.app.platform.registry.ExerciseRegistry;
-import onsite.app.platform.registry.ProblemQuery;
 import onsite.app.platform.web.FormParams;
-import onsite.app.platform.web.Page;
 import onsite.app.platform.web.Paging;
 
 /// One page of a list in its own order, with the problems that Onsite lacks in their places.

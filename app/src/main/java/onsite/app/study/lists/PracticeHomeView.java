@@ -3,10 +3,10 @@ package onsite.app.study.lists;
 import java.util.List;
 import java.util.Optional;
 import onsite.app.platform.cards.CardCounts;
+import onsite.app.platform.html.ExerciseThumbnail;
 import onsite.app.platform.practice.DueCardQueue;
-import onsite.app.platform.practice.Recommendation;
 import onsite.app.platform.registry.PracticeArea;
-import onsite.app.platform.web.ExerciseThumbnail;
+import onsite.app.platform.registry.Recommendation;
 import onsite.exercise.text.HumanFormat;
 
 /// The view model of the Practice home page.

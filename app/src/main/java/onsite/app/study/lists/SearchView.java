@@ -3,7 +3,7 @@ package onsite.app.study.lists;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
-import onsite.app.platform.web.Page;
+import onsite.app.platform.html.Page;
 import onsite.app.platform.web.Paging;
 import onsite.catalog.text.ErrorText;
 import onsite.exercise.text.HumanFormat;

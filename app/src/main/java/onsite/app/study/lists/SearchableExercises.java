@@ -5,10 +5,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import onsite.app.platform.problemlists.ExerciseSearch;
+import onsite.app.platform.problemlists.SearchIndex;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.registry.PracticeArea;
-import onsite.app.platform.search.ExerciseSearch;
-import onsite.app.platform.search.SearchIndex;
 import onsite.app.platform.store.SingleEntryCache;
 import onsite.exercise.ExerciseInfo;
 

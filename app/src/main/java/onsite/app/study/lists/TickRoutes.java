@@ -11,7 +11,7 @@ import onsite.app.platform.practice.ListProgress;
 import onsite.app.platform.practice.SolvedElsewhere;
 import onsite.app.platform.problemlists.MissingProblem;
 import onsite.app.platform.problemlists.ProblemList;
-import onsite.app.platform.refusal.Refusals;
+import onsite.app.platform.text.Refusals;
 import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.Routes;
 import onsite.exercise.Slug;

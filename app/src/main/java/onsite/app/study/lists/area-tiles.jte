@@ -4,7 +4,7 @@
   @for(var tile : tiles)
     <li>
       <a href="${tile.address()}">
-        @template.platform.web.sketch(sketch = tile.sketch())
+        @template.platform.html.sketch(sketch = tile.sketch())
         <b>${tile.name()} <small>${tile.tally()}<span class="unseen"> ${tile.unit()}</span></small></b>
         <span>${tile.summary()}</span>
       </a>

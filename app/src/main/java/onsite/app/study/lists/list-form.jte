@@ -1,17 +1,17 @@
-@import onsite.app.platform.problemlists.PersonalList
+@import onsite.app.platform.registry.PersonalList
 @import onsite.app.study.lists.PersonalListForm
 @param onsite.app.platform.web.PageLayout chrome
-@param onsite.app.platform.web.Form form
+@param onsite.app.platform.html.Form form
 @param String action
 @param String draft
 @param String seen = ""
 @param String application = ""
 !{String complaint = form.complaint("text");}
 <form method="post" action="${action}" class="stack" id="list-form" autocomplete="off" data-once data-draft-max="200000">
-  @if(!form.complaint("seen").isEmpty())@template.platform.web.outdated(address = action)@endif
+  @if(!form.complaint("seen").isEmpty())@template.platform.html.outdated(address = action)@endif
   <input type="hidden" name="seen" value="${seen}">
   @if(!application.isEmpty())<input type="hidden" name="application" value="${application}">@endif
-  @template.platform.web.field(form = form, name = "name", label = "Name", example = "From my recruiter", length = 80)
+  @template.platform.html.field(form = form, name = "name", label = "Name", example = "From my recruiter", length = 80)
   <div class="field">
     <label for="list-text">Problems</label>
     <textarea id="list-text" name="text" rows="8" spellcheck="false" autofocus="${!complaint.isEmpty()}"

@@ -6,12 +6,12 @@
 <div class="page">
   @template.platform.practice.tabs(chrome = chrome, current = view.area().address())
   <h1 class="${view.next().isPresent() ? "unseen" : null}"><span id="list-title">${view.title()}</span></h1>
-  @if(view.next().isPresent())@template.platform.practice.next(next = view.next().get(), first = view.fresh())@endif
+  @if(view.next().isPresent())@template.platform.registry.next(next = view.next().get(), first = view.fresh())@endif
   @if(view.mistakes() > 0)
   <p class="notice warn">Some problems are missing because their files contain ${view.mistakes() == 1 ? "a mistake" : view.mistakes() + " mistakes"}. <a href="/setup#content">See what to fix</a></p>
   @endif
   @if(view.area().size() == 0)
-  @template.platform.web.empty(
+  @template.platform.html.empty(
       title = "No exercises yet",
       text = "The content folder has none of this kind. Setup shows what Onsite found there.",
       action = "Open Setup",
@@ -39,12 +39,12 @@
       @template.study.lists.order(reading = reading, back = problems.query().address())
       @endif
       @if(view.filtered() && view.isEmpty())
-      <div id="count">@template.platform.web.empty(title = "No matches", text = "No problem matches all of these filters. Try removing one.")</div>
+      <div id="count">@template.platform.html.empty(title = "No matches", text = "No problem matches all of these filters. Try removing one.")</div>
       @endif
       <div class="folds">
         @if(view.path().isPresent())@template.study.lists.path(view = view.path().get())@endif
         @for(var chapter : view.chapters().items())
-        @template.platform.web.fold(title = chapter.name(), note = chapter.tally(), unit = chapter.unit(), open = chapter.open(), id = chapter.id(), content = @`
+        @template.platform.html.fold(title = chapter.name(), note = chapter.tally(), unit = chapter.unit(), open = chapter.open(), id = chapter.id(), content = @`
           @if(view.pictures())
           @template.study.lists.tiles(items = chapter.page().items())
           @else
@@ -54,7 +54,7 @@
         `)
         @endfor
       </div>
-      @template.platform.web.pager(links = view.chapters().links(), name = view.title())
+      @template.platform.html.pager(links = view.chapters().links(), name = view.title())
       @if(view.ordered().isPresent())@template.study.lists.ordered(view = view.ordered().get(), name = view.title())@endif
       @if(problems != null && problems.source().isPresent())<p class="hint-line">Source: ${problems.source().get()}.</p>@endif
     </div>

@@ -1,6 +1,6 @@
 @import java.util.Map
 @import onsite.app.platform.web.FormParams
-@import onsite.app.platform.web.Icons
+@import onsite.app.platform.html.Icons
 @param onsite.app.study.lists.OrderedListView.Missing row
 !{var problem = row.problem();}
 <li id="${problem.anchor()}" class="elsewhere${row.isSolved() ? " done" : ""}">

@@ -7,11 +7,11 @@
   @if(section.name().isEmpty())
   @template.study.lists.ordered-rows(rows = section.rows())
   @else
-  @template.platform.web.fold(title = section.name(), note = section.tally(), unit = section.unit(), open = true, id = section.id(), content = @`
+  @template.platform.html.fold(title = section.name(), note = section.tally(), unit = section.unit(), open = true, id = section.id(), content = @`
     @template.study.lists.ordered-rows(rows = section.rows())
   `)
   @endif
   @endfor
 </form>
-@template.platform.web.pager(links = view.sections().links(), name = name)
+@template.platform.html.pager(links = view.sections().links(), name = name)
 @endif

@@ -1,7 +1,7 @@
-@import onsite.app.platform.web.Icons
+@import onsite.app.platform.html.Icons
 @param onsite.app.study.lists.LearningPathView view
 !{var lesson = view.path().lesson();}
-@template.platform.web.fold(title = "Learning path: " + lesson.title(), note = view.tally(), unit = "done", open = view.open(), id = "path", content = @`
+@template.platform.html.fold(title = "Learning path: " + lesson.title(), note = view.tally(), unit = "done", open = view.open(), id = "path", content = @`
   <ul class="tasks dense">
     <li class="${view.lessonFinished() ? "done" : null}"><a href="${lesson.address()}">
       ${Icons.of(view.lessonFinished() ? "circle-check" : "file-text")}

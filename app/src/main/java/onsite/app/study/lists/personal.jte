@@ -36,7 +36,7 @@
     <p class="hint-line">Star an exercise on its page to find it here.</p>
     @else
     @template.study.lists.rows(items = view.starred().items())
-    @template.platform.web.pager(links = view.starred().links(), name = "Your stars")
+    @template.platform.html.pager(links = view.starred().links(), name = "Your stars")
     @endif
   </section>
   <section class="stack" aria-labelledby="notes">
@@ -49,7 +49,7 @@
     @else
     <p class="hint-line">Add a note on any exercise's page. It's there when you review the exercise, and hidden in mock rounds.</p>
     @endfor
-    @template.platform.web.pager(links = view.notes().links(), name = "Your notes")
+    @template.platform.html.pager(links = view.notes().links(), name = "Your notes")
   </section>
 </div>
 `)

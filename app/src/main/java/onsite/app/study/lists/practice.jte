@@ -17,20 +17,20 @@
     </form>
     <div id="results">
       @if(view.next().isPresent())
-      @template.platform.practice.next(next = view.next().get())
+      @template.platform.registry.next(next = view.next().get())
       @elseif(view.minutes().isPresent())
-      <div id="count">@template.platform.web.empty(title = "Nothing fits in " + view.minutes().get() + " minutes", text = "Choose more time, or pick an exercise below.")</div>
+      <div id="count">@template.platform.html.empty(title = "Nothing fits in " + view.minutes().get() + " minutes", text = "Choose more time, or pick an exercise below.")</div>
       @endif
     </div>
   </div>
   @template.study.lists.area-tiles(tiles = view.tiles(), label = "Kinds of exercises")
   @if(!view.folded().isEmpty())
     <div class="folds other-areas">
-      @template.platform.web.fold(title = "More", note = view.foldedNames(), id = "more", open = view.tiles().isEmpty(), content = @`
+      @template.platform.html.fold(title = "More", note = view.foldedNames(), id = "more", open = view.tiles().isEmpty(), content = @`
         @template.study.lists.area-tiles(tiles = view.folded(), label = "More kinds of exercises")
       `)
     </div>
   @endif
-  <p class="tomorrow">${onsite.app.platform.web.Icons.of("book-open")}<span>New to a topic? <a href="/lessons">Start with a ten-minute lesson</a></span></p>
+  <p class="tomorrow">${onsite.app.platform.html.Icons.of("book-open")}<span>New to a topic? <a href="/lessons">Start with a ten-minute lesson</a></span></p>
 </div>
 `)

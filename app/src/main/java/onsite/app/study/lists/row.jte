@@ -1,10 +1,10 @@
-@import onsite.app.platform.web.Icons
+@import onsite.app.platform.html.Icons
 @param onsite.app.study.lists.ExerciseListItem item
 <li class="${item.next().isPresent() ? "now" : item.done() ? "done" : null}"><a href="${item.address()}" title="${item.standing().isEmpty() ? null : item.standing()}"
     aria-current="${item.next().isPresent() ? "step" : null}">
   ${Icons.of(item.icon())}
-  <span class="name">@if(item.runnable())Run and break: @endif@template.platform.search.excerpt(excerpt = item.name())@if(item.starred()) <span role="img" aria-label="Starred">★</span>@endif</span>
-  @if(!item.text().isEmpty())<small>@template.platform.search.excerpt(excerpt = item.text())</small>@endif
+  <span class="name">@if(item.runnable())Run and break: @endif@template.platform.problemlists.excerpt(excerpt = item.name())@if(item.starred()) <span role="img" aria-label="Starred">★</span>@endif</span>
+  @if(!item.text().isEmpty())<small>@template.platform.problemlists.excerpt(excerpt = item.text())</small>@endif
   <span class="time">
     @if(item.brief() && !item.kind().isEmpty())${item.exercise().get().group()}@endif
     @if(item.measured().isPresent())

@@ -6,7 +6,7 @@
   @if(!view.meant().equals(view.typed()))<p class="lead">You typed “${view.typed()}”.</p>@endif
   @if(view.partial())<p class="lead">Search by meaning is still getting ready. Reload in a few seconds for more results.</p>@endif
   @if(view.groups().isEmpty())
-  @template.platform.web.empty(
+  @template.platform.html.empty(
       title = view.typed().isEmpty() ? "What are you looking for?" : view.typed().contains(" ") ? "Try fewer words" : "Try another word",
       text = "Search by name, topic, company or LeetCode number.",
       action = "Browse all exercises",
@@ -14,7 +14,7 @@
   @else
   <div class="folds">
     @for(var group : view.groups())
-    @template.platform.web.fold(
+    @template.platform.html.fold(
         title = group.name(),
         note = String.valueOf(group.page().total()),
         open = group.open(),

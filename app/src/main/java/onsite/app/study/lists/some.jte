@@ -1,5 +1,5 @@
 @import onsite.app.study.lists.VisibleRowRange
-@param onsite.app.platform.web.Page<onsite.app.study.lists.ExerciseListItem> page
+@param onsite.app.platform.html.Page<onsite.app.study.lists.ExerciseListItem> page
 @param String name
 @param int most
 !{var items = page.items();}
@@ -16,8 +16,8 @@
 <details class="more rest">
   <summary>${page.total() - page.before() - shown.to()} more</summary>
   @template.study.lists.rows(items = items.subList(shown.to(), items.size()))
-  @template.platform.web.pager(links = page.links(), name = name)
+  @template.platform.html.pager(links = page.links(), name = name)
 </details>
 @else
-@template.platform.web.pager(links = page.links(), name = name)
+@template.platform.html.pager(links = page.links(), name = name)
 @endif

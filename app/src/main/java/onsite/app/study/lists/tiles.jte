@@ -1,10 +1,10 @@
-@import onsite.app.platform.web.Icons
+@import onsite.app.platform.html.Icons
 @param java.util.List<onsite.app.study.lists.ExerciseListItem> items
 <ul class="tiles">
   @for(var item : items)
   !{var exercise = item.exercise().orElseThrow();}
   <li><a href="${item.address()}">
-    @template.platform.web.sketch(sketch = onsite.app.platform.web.ExerciseThumbnail.of(exercise))
+    @template.platform.html.sketch(sketch = onsite.app.platform.html.ExerciseThumbnail.of(exercise))
     <b>@if(item.runnable())Run and break: @endif${exercise.name()}</b><span>${exercise.question()}</span>
     <small>
       @if(!item.standing().isEmpty())

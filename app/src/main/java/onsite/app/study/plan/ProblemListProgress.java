@@ -3,8 +3,8 @@ package onsite.app.study.plan;
 import onsite.app.platform.practice.ListProgress;
 import onsite.app.platform.practice.PracticeSnapshot;
 import onsite.app.platform.problemlists.ProblemList;
+import onsite.app.platform.problemlists.ProblemQuery;
 import onsite.app.platform.registry.ExerciseRegistry;
-import onsite.app.platform.registry.ProblemQuery;
 
 /// The candidate's progress on the problem list that their plan follows.
 ///

@@ -19,13 +19,13 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import onsite.app.platform.lessons.Lesson;
-import onsite.app.platform.lessons.LessonCatalog;
 import onsite.app.platform.practice.LessonProgress;
 import onsite.app.platform.practice.PracticeHistory;
 import onsite.app.platform.practice.PracticeSnapshot;
 import onsite.app.platform.problemlists.ProblemList;
 import onsite.app.platform.registry.ExerciseRegistry;
+import onsite.app.platform.registry.Lesson;
+import onsite.app.platform.registry.LessonCatalog;
 import onsite.app.platform.rounds.FirstSight;
 import onsite.app.platform.schedule.InterviewSchedule;
 import onsite.app.platform.schedule.StoredInterviewTarget;
@@ -327,14 +327,6 @@ public final class StudyPlanService {
     /// The name of the company; empty if the candidate has no particular one in mind.
     Optional<String> company(StoredInterviewTarget target) {
         return target.company().flatMap(this::company).map(Company::name);
-    }
-
-    /// A target's interview loop. Falls back to a typical one if the company isn't in the content.
-    public static InterviewLoop loop(StoredInterviewTarget target, InterviewContent interviews) {
-        return target.company()
-                .flatMap(interviews::company)
-                .map(InterviewLoop::of)
-                .orElse(InterviewLoop.TYPICAL);
     }
 
     /// A screen or an assessment at no particular company still has its own rounds.

@@ -1,4 +1,4 @@
-@import onsite.app.platform.web.Icons
+@import onsite.app.platform.html.Icons
 @import onsite.career.application.Appointment
 @param onsite.app.study.plan.UpcomingDates dates
 @if(!dates.all().isEmpty())

@@ -1,4 +1,4 @@
-@import onsite.app.platform.web.Icons
+@import onsite.app.platform.html.Icons
 @param String title
 @param String address
 @param String time

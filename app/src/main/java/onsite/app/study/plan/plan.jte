@@ -1,6 +1,6 @@
 @import onsite.app.platform.web.PageLayout
-@import onsite.app.platform.web.Icons
-@import onsite.app.platform.web.ExerciseThumbnail
+@import onsite.app.platform.html.Icons
+@import onsite.app.platform.html.ExerciseThumbnail
 @import onsite.exercise.text.HumanFormat
 @import onsite.app.study.plan.PlanView
 @import onsite.coach.plan.Plan
@@ -43,7 +43,7 @@
   !{var reasons = view.why(plan); var shared = reasons.shared();}
   <div class="folds" id="weeks">
     @for(var week : PlanView.weeks(plan).entrySet())
-    @template.platform.web.fold(
+    @template.platform.html.fold(
         title = PlanView.week(plan, week.getKey()),
         note = PlanView.phases(week.getValue()),
         open = week.getValue().contains(plan.days().getFirst()),
@@ -90,7 +90,7 @@
   </div>
   @if(!shared.isEmpty())
   <div class="folds">
-    @template.platform.web.fold(title = "Why these exercises?", id = "reasons", content = @`
+    @template.platform.html.fold(title = "Why these exercises?", id = "reasons", content = @`
     <div class="inside">
       @for(var reason : shared.entrySet())
       <h3>${reason.getKey()}</h3>
@@ -100,7 +100,7 @@
   </div>
   @endif
   @else
-  @template.platform.web.panel(
+  @template.platform.html.panel(
       eyebrow = "Start here",
       note = "1 min",
       title = "When's your interview?",
@@ -111,7 +111,7 @@
 
   <div class="folds">
     @if(outcome instanceof Plan plan)
-    @template.platform.web.fold(title = "Your time", note = HumanFormat.count(plan.days().size(), "study day", "study days"), content = @`
+    @template.platform.html.fold(title = "Your time", note = HumanFormat.count(plan.days().size(), "study day", "study days"), content = @`
     <div class="inside">
       <dl class="facts">@for(var fact : PlanView.facts(plan).entrySet())<div><dt>${fact.getKey()}</dt><dd>${fact.getValue()}</dd></div>@endfor</dl>
       @if(!plan.gaveWay().isEmpty())
@@ -120,7 +120,7 @@
       @endif
     </div>`)
     @for(var principles : view.reasons().principles())
-    @template.platform.web.fold(title = principles.title(), note = principles.tally(), content = @`
+    @template.platform.html.fold(title = principles.title(), note = principles.tally(), content = @`
     <ul class="tasks">
       @for(var each : principles.all())
       <li>
@@ -133,10 +133,10 @@
     </ul>`)
     @endfor
     @endif
-    @template.platform.web.fold(title = outcome instanceof Plan ? "Change your plan" : "Set every detail yourself", open = fields.hasComplaints(), content = @`
+    @template.platform.html.fold(title = outcome instanceof Plan ? "Change your plan" : "Set every detail yourself", open = fields.hasComplaints(), content = @`
     <form method="post" action="/plan" class="inside" id="target" novalidate>
       <div class="fields">
-        @template.platform.web.select(
+        @template.platform.html.select(
             form = fields,
             name = "company",
             label = "Company",
@@ -146,15 +146,15 @@
               <option value="${option.value()}" selected="${option.chosen()}">${option.label()}</option>
               @endfor
             `)
-        @template.platform.web.select(
+        @template.platform.html.select(
             form = fields,
             name = "level",
             label = "Level",
             options = @`@for(var option : view.form().levels())<option value="${option.value()}" selected="${option.chosen()}">${option.label()}</option>@endfor`)
-        @template.platform.web.field(form = fields, name = "date", label = "Interview date", example = "Mar 12")
-        @template.platform.web.field(form = fields, name = "hours", label = "Hours per day")
-        @template.platform.web.field(form = fields, name = "dates-off", label = "Dates off", example = "Dec 24, Dec 31", length = 2000)
-        @template.platform.web.select(
+        @template.platform.html.field(form = fields, name = "date", label = "Interview date", example = "Mar 12")
+        @template.platform.html.field(form = fields, name = "hours", label = "Hours per day")
+        @template.platform.html.field(form = fields, name = "dates-off", label = "Dates off", example = "Dec 24, Dec 31", length = 2000)
+        @template.platform.html.select(
             form = fields,
             name = "list",
             label = "Work through a list",
@@ -165,7 +165,7 @@
       <details class="more"><summary>Skip topics you already know</summary>@template.study.plan.options(options = view.form().known(), name = "known", legend = "Topics")</details>
       <button class="big last">Save plan</button>
     </form>`)
-    @template.platform.web.fold(
+    @template.platform.html.fold(
         title = "Exercises from other sites",
         note = view.own().isEmpty() ? "" : view.own().size() + " added",
         open = adding.hasComplaints(),
@@ -180,9 +180,9 @@
       </ul>
       <form method="post" action="/plan/exercises" novalidate>
         <div class="fields">
-          @template.platform.web.field(form = adding, name = "name", label = "Name", length = 120)
-          @template.platform.web.field(form = adding, name = "link", label = "Link", example = "https://…", length = 500)
-          @template.platform.web.select(
+          @template.platform.html.field(form = adding, name = "name", label = "Name", length = 120)
+          @template.platform.html.field(form = adding, name = "link", label = "Link", example = "https://…", length = 500)
+          @template.platform.html.select(
               form = adding,
               name = "topic",
               label = "Topic",
@@ -193,7 +193,7 @@
                     selected="${option.value().equals(adding.value("topic"))}">${option.label()}</option>
                 @endfor
               `)
-          @template.platform.web.select(
+          @template.platform.html.select(
               form = adding,
               name = "difficulty",
               label = "Difficulty",
@@ -203,7 +203,7 @@
                     selected="${each.id().equals(adding.value("difficulty"))}">${HumanFormat.capitalize(each.id())}</option>
                 @endfor
               `)
-          @template.platform.web.field(form = adding, name = "minutes", label = "Minutes")
+          @template.platform.html.field(form = adding, name = "minutes", label = "Minutes")
         </div>
         <button class="big">Add</button>
       </form>

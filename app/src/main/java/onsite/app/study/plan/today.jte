@@ -1,5 +1,5 @@
 @import onsite.app.platform.web.PageLayout
-@import onsite.app.platform.web.Icons
+@import onsite.app.platform.html.Icons
 @import onsite.app.study.plan.TodayView
 @param PageLayout chrome
 @param TodayView view
@@ -7,21 +7,21 @@
 <div class="page beside">
   <h1 class="unseen">Today</h1>
   @if(view.rest().isEmpty())
-  @template.platform.practice.next(next = view.next().get(), also = @`
+  @template.platform.registry.next(next = view.next().get(), also = @`
     @if(view.replaceable())<form method="post" action="/today/another"><button class="link or">Pick another</button></form>@endif
     @if(view.finishable())<form method="post" action="/today/finished"><button class="link or">Mark as done</button></form>@endif
     @if(view.lesson().isPresent())<a class="or" href="${view.lesson().get()}">Read the lesson first</a>@endif
     @if(!view.why().isEmpty())<p class="hint-line why-now">Why now? ${view.why()}</p>@endif
   `)
   @elseif(view.next().isPresent())
-  @template.platform.web.panel(
+  @template.platform.html.panel(
       eyebrow = "Today",
       title = view.rest(),
       text = "Want more? Up next: " + view.next().get().title() + ".",
       sketch = view.next().get().sketch(),
-      actions = @`@template.platform.practice.start(next = view.next().get(), label = "Keep going")`)
+      actions = @`@template.platform.registry.start(next = view.next().get(), label = "Keep going")`)
   @else
-  @template.platform.web.panel(
+  @template.platform.html.panel(
       eyebrow = "Today",
       title = view.rest(),
       text = "You've done every exercise, and no cards are due. Enjoy your day.",
@@ -56,7 +56,7 @@
   </aside>
   @else
   <aside aria-label="Your interview">
-    @template.platform.web.empty(
+    @template.platform.html.empty(
         title = view.hasHadPlan() ? "Another one coming up?" : "When's your interview?",
         text = "Answer a few questions, and get a plan for every day until then.",
         action = "Make a plan",

@@ -1,5 +1,5 @@
 @import onsite.app.platform.web.PageLayout
-@import onsite.app.platform.web.Icons
+@import onsite.app.platform.html.Icons
 @import onsite.app.study.plan.OnboardingQuestionView
 @param PageLayout chrome
 @param onsite.app.study.plan.OnboardingPages.Welcome view

@@ -2,8 +2,8 @@ package onsite.app.study.progress;
 
 import java.util.ArrayList;
 import java.util.List;
+import onsite.app.platform.html.PlotArea;
 import onsite.app.platform.practice.RecallByInterval;
-import onsite.app.platform.web.PlotArea;
 
 /// The forgetting curve: the share of cards recalled by days since the last review, beside the memory model's
 /// prediction.

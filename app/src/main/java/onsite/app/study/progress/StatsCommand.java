@@ -12,7 +12,7 @@ import onsite.app.platform.practice.PracticeHistory;
 import onsite.app.platform.practice.PracticeSnapshot;
 import onsite.app.platform.practice.PracticeSummary;
 import onsite.app.platform.store.Store;
-import onsite.app.platform.terminal.ExitCode;
+import onsite.app.platform.text.ExitCode;
 import onsite.app.platform.text.Json;
 import onsite.app.platform.text.TextLayout;
 import onsite.catalog.Decks;

@@ -1,4 +1,4 @@
-@import onsite.app.platform.web.Icons
+@import onsite.app.platform.html.Icons
 @param java.util.List<onsite.app.study.progress.AreaPractice> areas
 <ul class="tasks dense">
   @for(var area : areas)

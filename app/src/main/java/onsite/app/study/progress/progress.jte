@@ -1,5 +1,5 @@
-@import onsite.app.platform.web.Icons
-@import onsite.app.platform.web.Markdown
+@import onsite.app.platform.html.Icons
+@import onsite.app.platform.html.Markdown
 @import onsite.app.platform.web.PageLayout
 @import onsite.exercise.text.HumanFormat
 @import onsite.app.study.progress.ProgressView
@@ -65,7 +65,7 @@
   @endif
   <div class="folds">
     @if(!view.mistakes().isEmpty())
-    @template.platform.web.fold(title = "Mistakes that hints found", id = "mistakes", content = @`<div class="inside">
+    @template.platform.html.fold(title = "Mistakes that hints found", id = "mistakes", content = @`<div class="inside">
       @for(var mistake : view.mistakes())
       <h3><a href="${mistake.address()}">${mistake.problem()}</a></h3>
       ${Markdown.render(mistake.hint())}
@@ -73,7 +73,7 @@
     </div>`)
     @endif
     @if(!view.failures().isEmpty())
-    @template.platform.web.fold(title = "Failed submissions", note = String.valueOf(view.failedSubmissions()), id = "failures", content = @`<div class="inside">
+    @template.platform.html.fold(title = "Failed submissions", note = String.valueOf(view.failedSubmissions()), id = "failures", content = @`<div class="inside">
       <p class="muted">How often your code for a coding problem got each verdict.</p>
       @for(var failure : view.failures())
       <h3>${failure.verdict()}, ${failure.count() == 1 ? "once" : failure.count() + " times"}</h3>
@@ -83,13 +83,13 @@
     </div>`)
     @endif
     @if(!view.readiness().totals().isEmpty())
-    @template.platform.web.fold(title = "Mock rounds by skill", id = "totals", content = @`<div class="inside">
+    @template.platform.html.fold(title = "Mock rounds by skill", id = "totals", content = @`<div class="inside">
       <p>These totals add up related rounds, such as coding rounds and bug squashes. They don't say whether you're on track.</p>
       <dl class="facts">@for(var total : view.readiness().totals())<div><dt>${total.skill()}</dt><dd>${total.tally()}</dd></div>@endfor</dl>
     </div>`)
     @endif
     @if(!view.stages().isEmpty())
-    @template.platform.web.fold(title = "Where your time goes in mock rounds", content = @`<div class="inside">
+    @template.platform.html.fold(title = "Where your time goes in mock rounds", content = @`<div class="inside">
       @for(var round : view.stages())
       <h3>${round.name()}, ${HumanFormat.count(round.exercises(), "exercise", "exercises")}</h3>
       <dl class="facts">@for(var stage : round.stages())<div><dt>${stage.name()}</dt><dd>${stage.words()}</dd><dd class="hint-line">usually ${stage.usual() + " min"}</dd></div>@endfor</dl>
@@ -97,7 +97,7 @@
     </div>`)
     @endif
     @if(view.cards() > 0)
-    @template.platform.web.fold(title = "Cards", note = view.cards() + " of " + view.cardsThere() + " seen", content = @`<div class="inside">
+    @template.platform.html.fold(title = "Cards", note = view.cards() + " of " + view.cardsThere() + " seen", content = @`<div class="inside">
       <p>Cards come back when your chance of remembering them falls to about 90%.</p>
       <h3>Coming up</h3>
       <dl class="facts">@for(var day : view.coming())<div><dt>${day.day()}</dt><dd>${day.cards()}</dd></div>@endfor</dl>
@@ -109,11 +109,11 @@
     </div>`)
     @endif
     @if(view.hasPractice())
-    @template.platform.web.fold(title = "Day by day", content = @`<ul class="inside plain-list">
+    @template.platform.html.fold(title = "Day by day", content = @`<ul class="inside plain-list">
       @for(var week : view.weeks().reversed())@for(var day : week.days().reversed())@if(day.level() > 0)<li>${day.words()}</li>@endif@endfor@endfor
     </ul>`)
     @endif
-    @template.platform.web.fold(title = "How reliable is this?", content = @`<div class="inside">
+    @template.platform.html.fold(title = "How reliable is this?", content = @`<div class="inside">
       <p>Onsite has no data from real interviews, so it can't predict yours. It looks at your last eight mock rounds of each kind, within 60 days.
         A pass in one kind never counts for another.</p>
       <p>Retakes, easy problems, problems you pick yourself, and exercises you've already worked on are practice.

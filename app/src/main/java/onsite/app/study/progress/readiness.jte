@@ -1,4 +1,4 @@
-@import onsite.app.platform.web.Icons
+@import onsite.app.platform.html.Icons
 @param onsite.app.study.progress.ReadinessView view
 <section aria-labelledby="readiness">
   <div class="list-head"><h2 id="readiness">Mock rounds on new questions</h2></div>
@@ -16,7 +16,7 @@
           </span>
           @if(!row.practice().isEmpty())<span class="hint-line finished">Practice: ${row.practice()}</span>@endif
         </span>
-        @if(round.possible() > 0)@template.platform.web.boxes(filled = round.passed(), of = round.possible())@endif
+        @if(round.possible() > 0)@template.platform.html.boxes(filled = round.passed(), of = round.possible())@endif
         <span class="${round.results().isEmpty() ? "muted" : null}">${round.tally()} @if(round.isOnTrack())<small>On track</small>@endif</span>
       </li>
     @endfor

@@ -23,7 +23,7 @@ import onsite.app.Ran;
 import onsite.app.platform.command.CommandContext;
 import onsite.app.platform.schedule.ApplicationStore;
 import onsite.app.platform.store.Store;
-import onsite.app.platform.terminal.Terminal;
+import onsite.app.platform.text.Terminal;
 import onsite.career.application.ApplicationBoard;
 import onsite.career.application.StagePassRate;
 import onsite.career.application.TrackedApplication;

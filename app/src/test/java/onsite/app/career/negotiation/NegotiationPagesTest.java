@@ -18,7 +18,7 @@ import onsite.app.RecordedCandidate.MovedClock;
 import onsite.app.RecordedPractice;
 import onsite.app.Server;
 import onsite.app.platform.command.CommandContext;
-import onsite.app.platform.session.SessionEventLog;
+import onsite.app.platform.lifecycle.SessionEventLog;
 import onsite.app.platform.store.Store;
 import onsite.app.platform.store.SubmissionId;
 import onsite.app.platform.store.export.ExportArchive;

@@ -3,7 +3,7 @@ package onsite.app.exercises.coding;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import onsite.app.platform.submissions.InputFormatHelp;
+import onsite.app.platform.report.InputFormatHelp;
 import onsite.exercise.Signature;
 import onsite.exercise.Signature.Method;
 import org.junit.jupiter.api.Test;

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
 import onsite.app.platform.command.CommandContext;
-import onsite.app.platform.terminal.Terminal;
+import onsite.app.platform.text.Terminal;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 

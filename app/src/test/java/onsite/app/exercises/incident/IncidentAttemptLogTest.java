@@ -12,7 +12,7 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.app.OldRows;
-import onsite.app.platform.session.SessionEventLog;
+import onsite.app.platform.lifecycle.SessionEventLog;
 import onsite.app.platform.store.Store;
 import onsite.app.platform.store.SubmissionId;
 import onsite.coach.session.TimedEvent;

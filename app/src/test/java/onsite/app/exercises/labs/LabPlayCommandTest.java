@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import onsite.app.Ran;
 import onsite.app.TestContent;
-import onsite.app.platform.terminal.BadInputException;
+import onsite.app.platform.text.BadInputException;
 import onsite.systems.run.BackingService;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;

@@ -22,7 +22,7 @@ import onsite.app.platform.store.Store;
 import onsite.app.platform.store.StoredSubmission;
 import onsite.app.platform.store.SubmissionHistory;
 import onsite.app.platform.store.SubmissionId;
-import onsite.app.platform.terminal.Terminal;
+import onsite.app.platform.text.Terminal;
 import onsite.exercise.Judgement;
 import onsite.exercise.Verdict;
 import onsite.labs.LabResult;

@@ -20,7 +20,7 @@ import onsite.app.interview.feedback.ScriptedReader;
 import onsite.app.interview.room.RoundClient;
 import onsite.app.platform.answers.QuestionFinder;
 import onsite.app.platform.modelclient.ChatServer;
-import onsite.app.platform.pasted.PastedQuestion;
+import onsite.app.platform.registry.PastedQuestion;
 import onsite.app.platform.store.Store;
 import onsite.app.platform.store.erasure.Erasable;
 import onsite.exercise.interview.Question;

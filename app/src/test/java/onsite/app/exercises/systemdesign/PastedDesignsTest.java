@@ -20,7 +20,7 @@ import onsite.app.TestContext;
 import onsite.app.TestGroup;
 import onsite.app.interview.feedback.ScriptedReader;
 import onsite.app.platform.modelclient.ChatServer;
-import onsite.app.platform.pasted.PastedDesign;
+import onsite.app.platform.registry.PastedDesign;
 import onsite.app.platform.store.erasure.Erasable;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;

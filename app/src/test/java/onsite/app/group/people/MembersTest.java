@@ -27,7 +27,7 @@ import onsite.app.TestContent;
 import onsite.app.TestGroup;
 import onsite.app.exercises.incident.ShiftEntries;
 import onsite.app.interview.friend.Seat;
-import onsite.app.platform.session.SessionEventLog;
+import onsite.app.platform.lifecycle.SessionEventLog;
 import onsite.app.platform.store.SubmissionId;
 import onsite.app.platform.web.Member;
 import onsite.app.platform.web.Role;

@@ -21,17 +21,17 @@ import onsite.app.TestContent;
 import onsite.app.TestContext;
 import onsite.app.interview.room.RoundClient;
 import onsite.app.platform.context.Feature;
+import onsite.app.platform.html.Markdown;
 import onsite.app.platform.modelclient.ChatServer;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.registry.ExerciseStage;
-import onsite.app.platform.roundformats.Room;
-import onsite.app.platform.roundformats.RoundFormat;
-import onsite.app.platform.roundformats.RoundFormats;
+import onsite.app.platform.roundkinds.Room;
+import onsite.app.platform.roundkinds.RoundKind;
+import onsite.app.platform.roundkinds.RoundKinds;
 import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.RoundPlan;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.store.SessionId;
-import onsite.app.platform.web.Markdown;
 import onsite.catalog.snapshot.LoadedContent;
 import onsite.codebase.change.ChangeRound;
 import onsite.exercise.ExerciseId;
@@ -56,7 +56,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Timeout(600)
 class InterviewContractTest {
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final RoundFormats FORMATS = Feature.formats(FeatureRegistry.ALL);
+    private static final RoundKinds FORMATS = Feature.roundKinds(FeatureRegistry.ALL);
     private static final String CHEAP = "squash";
     private static final String PLAN = "My plan is to go through the data once, and keep what I need in one place.";
 
@@ -84,7 +84,7 @@ class InterviewContractTest {
                 .filter(format -> format.script().isPresent())
                 .filter(format ->
                         !format.exerciseKind().equals(ExerciseRegistry.DRILL)) // DrillRoundTest starts its shop
-                .map(RoundFormat::id)
+                .map(RoundKind::id)
                 .filter(id -> !id.equals(CHEAP));
     }
 
@@ -136,7 +136,7 @@ class InterviewContractTest {
     private static final class Interview {
         private final SessionId id = SessionId.next(new SecureRandom());
         private final String round = "/interview/session/" + id;
-        private final RoundFormat format;
+        private final RoundKind format;
         private final RoundSample sample;
         private final ExerciseId exercise;
         private final boolean isProblem;

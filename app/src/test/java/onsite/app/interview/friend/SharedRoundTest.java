@@ -28,7 +28,7 @@ import onsite.app.TestContext;
 import onsite.app.TestGroup;
 import onsite.app.platform.command.CommandContext;
 import onsite.app.platform.drawing.DesignCanvas;
-import onsite.app.platform.web.Markdown;
+import onsite.app.platform.html.Markdown;
 import onsite.app.platform.web.RequestBody;
 import onsite.exercise.InterviewerNotes;
 import onsite.exercise.Slug;

@@ -10,7 +10,7 @@ import onsite.app.FeatureRegistry;
 import onsite.app.Server;
 import onsite.app.TestContext;
 import onsite.app.platform.context.Feature;
-import onsite.app.platform.roundformats.RoundFormat;
+import onsite.app.platform.roundkinds.RoundKind;
 import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.RoundPlan;
 import onsite.app.platform.rounds.RoundState;
@@ -58,7 +58,7 @@ class ChosenExerciseTest {
 
     @Test
     void everyFormatWithOneExerciseAsksTheChosenOne() throws Exception {
-        for (RoundFormat format : Feature.formats(FeatureRegistry.ALL).all()) {
+        for (RoundKind format : Feature.roundKinds(FeatureRegistry.ALL).all()) {
             List<String> choices = Jsoup.parse(
                             api.get("/mocks/ready?type=" + format.id()).body())
                     .select("#choice option[value~=.]")

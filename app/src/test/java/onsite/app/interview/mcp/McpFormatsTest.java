@@ -25,9 +25,9 @@ import onsite.app.interview.feedback.ScriptedReader;
 import onsite.app.platform.context.Feature;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.registry.ExerciseStage;
-import onsite.app.platform.roundformats.Room;
-import onsite.app.platform.roundformats.RoundFormat;
-import onsite.app.platform.roundformats.RoundFormats;
+import onsite.app.platform.roundkinds.Room;
+import onsite.app.platform.roundkinds.RoundKind;
+import onsite.app.platform.roundkinds.RoundKinds;
 import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.RoundPlan;
 import onsite.app.platform.rounds.RoundState;
@@ -55,7 +55,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(600)
 class McpFormatsTest {
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final RoundFormats FORMATS = Feature.formats(FeatureRegistry.ALL);
+    private static final RoundKinds FORMATS = Feature.roundKinds(FeatureRegistry.ALL);
     private static final String PLAN = "My plan is to go through the data once, and keep what I need in one place.";
     private static final String CHEAP = "sql";
     private static final String FIX = "Handle the empty case first.";
@@ -184,7 +184,7 @@ class McpFormatsTest {
     private static final class Interview {
         private final SessionId id = SessionId.next(new SecureRandom());
         private final StringBuilder results = new StringBuilder();
-        private final RoundFormat format;
+        private final RoundKind format;
         private final RoundSample sample;
         private final ExerciseId exercise;
 

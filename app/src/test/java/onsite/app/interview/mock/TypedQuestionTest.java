@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import onsite.app.TestContent;
 import onsite.app.TestModels;
-import onsite.app.platform.roundformats.ClarifyingQuestions;
+import onsite.app.platform.roundkinds.ClarifyingQuestions;
 import onsite.catalog.ProblemCatalog;
 import onsite.exercise.Problem;
 import onsite.exercise.Slug;

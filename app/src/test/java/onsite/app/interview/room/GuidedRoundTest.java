@@ -16,9 +16,9 @@ import onsite.app.Server;
 import onsite.app.TestContext;
 import onsite.app.platform.context.Feature;
 import onsite.app.platform.registry.ExerciseRegistry;
-import onsite.app.platform.roundformats.Room;
-import onsite.app.platform.roundformats.RoundFormat;
-import onsite.app.platform.roundformats.RoundFormats;
+import onsite.app.platform.roundkinds.Room;
+import onsite.app.platform.roundkinds.RoundKind;
+import onsite.app.platform.roundkinds.RoundKinds;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.RoundType;
@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Timeout(240)
 class GuidedRoundTest {
     private static final MovedClock CLOCK = new MovedClock();
-    private static final RoundFormats FORMATS = Feature.formats(FeatureRegistry.ALL);
+    private static final RoundKinds FORMATS = Feature.roundKinds(FeatureRegistry.ALL);
 
     @TempDir
     private static Path home;
@@ -153,13 +153,13 @@ class GuidedRoundTest {
                 .filter(format -> format.script().isPresent())
                 .filter(format ->
                         !format.exerciseKind().equals(ExerciseRegistry.DRILL)) // DrillRoundTest starts its shop
-                .map(RoundFormat::id);
+                .map(RoundKind::id);
     }
 
     @ParameterizedTest
     @MethodSource("formatsWithAScript")
     void whatIsTypedAboutAnyWorkGetsNoReplyAndReachesTheReader(String name) throws Exception {
-        RoundFormat format = FORMATS.named(name).orElseThrow();
+        RoundKind format = FORMATS.named(name).orElseThrow();
         var exercise = new ExerciseId(
                 format.exerciseKind(), new Slug(RoundSample.of(name).slug()));
         RoundClient round = begin(format.countsAs(), exercise);

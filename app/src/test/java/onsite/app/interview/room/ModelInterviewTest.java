@@ -21,7 +21,7 @@ import onsite.app.TestContent;
 import onsite.app.TestContext;
 import onsite.app.platform.modelclient.ChatServer;
 import onsite.app.platform.modelclient.MockStream;
-import onsite.app.platform.pasted.PastedQuestion;
+import onsite.app.platform.registry.PastedQuestion;
 import onsite.app.platform.rounds.MockEvent;
 import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.store.SessionId;

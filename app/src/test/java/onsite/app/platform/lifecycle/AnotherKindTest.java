@@ -32,11 +32,11 @@ import onsite.app.Server;
 import onsite.app.TestContent;
 import onsite.app.TestContext;
 import onsite.app.interview.mock.MockSessionService;
-import onsite.app.platform.attempts.PracticeEntry;
-import onsite.app.platform.attempts.PracticeEntryLog;
 import onsite.app.platform.command.CommandContext;
 import onsite.app.platform.context.Feature;
 import onsite.app.platform.practice.PracticeHistory;
+import onsite.app.platform.registry.PracticeEntry;
+import onsite.app.platform.registry.PracticeEntryLog;
 import onsite.app.platform.rounds.FirstSight;
 import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.MockRoundHistory;
@@ -46,7 +46,7 @@ import onsite.app.platform.rounds.RoundScorer;
 import onsite.app.platform.store.PersonId;
 import onsite.app.platform.store.Store;
 import onsite.app.platform.store.SubmissionId;
-import onsite.app.platform.terminal.Terminal;
+import onsite.app.platform.text.Terminal;
 import onsite.app.toy.ToyType;
 import onsite.catalog.snapshot.LoadedContent;
 import onsite.coach.memory.Rating;
@@ -217,7 +217,7 @@ class AnotherKindTest {
                                             content.catalog(),
                                             List::of,
                                             _ -> Optional.empty(),
-                                            Feature.formats(FeatureRegistry.ALL)::rule),
+                                            Feature.roundKinds(FeatureRegistry.ALL)::measure),
                                     context.clock())),
                     Clock.offset(context.clock(), Duration.ofMinutes(-45)),
                     new Random(2),

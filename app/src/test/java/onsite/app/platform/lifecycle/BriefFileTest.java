@@ -16,7 +16,7 @@ import onsite.app.exercises.levels.LevelsType;
 import onsite.app.exercises.objectdesign.ObjectDesignType;
 import onsite.app.exercises.sql.SqlType;
 import onsite.app.exercises.squash.SquashType;
-import onsite.app.platform.roundformats.InterviewScript;
+import onsite.app.platform.roundkinds.InterviewScript;
 import onsite.catalog.Diagnostics;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Slug;
@@ -73,7 +73,7 @@ class BriefFileTest {
     @MethodSource("types")
     <E> void everyShippedExerciseHasABriefForEachStage(ExerciseType<E> type) {
         InterviewScript script =
-                new ExerciseTypeFeature<>(type).formats().getFirst().script().orElseThrow();
+                new ExerciseTypeFeature<>(type).roundKinds().getFirst().script().orElseThrow();
         for (E exercise : type.read(TestContent.ALL).exercises()) {
             var id = new ExerciseId(type.names().kind(), type.slug(exercise));
             int stages = type.interview().orElseThrow().statements(exercise).size();

@@ -88,7 +88,7 @@ class ConnectionTestTest {
         assertThat(access.interviewer("")).isEmpty();
         assertThat(access.interviewerName()).isEmpty();
         assertThat(access.whyGuided()).contains("This is a guided round, because tiny doesn't call tools.");
-        assertThat(access.noteTaker("")).isPresent();
+        assertThat(access.hasPassed()).isTrue();
 
         server.behave(_ -> new Response(401, "{}"));
         models.test();

@@ -68,7 +68,7 @@ class ModelCheckTest {
         assertThat(onDay(0).hasPassed()).isFalse();
         assertThat(canGrade(onDay(0))).isTrue();
         assertThat(canGrade(onDay(29))).isTrue();
-        assertThat(onDay(29).noteTaker("")).isPresent();
+        assertThat(onDay(29).hasPassed()).isTrue();
         assertThat(server.checks()).hasSize(1);
         assertThat(server.requests()).isEmpty();
 
@@ -101,7 +101,7 @@ class ModelCheckTest {
         assertThat(server.checks()).hasSize(1);
         assertThat(access.client("")).isPresent();
         assertThat(access.interviewer("")).isEmpty();
-        assertThat(access.noteTaker("")).isEmpty();
+        assertThat(access.hasPassed()).isFalse();
     }
 
     @Test

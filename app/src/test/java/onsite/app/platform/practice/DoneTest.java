@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.Statement;
-import onsite.app.platform.attempts.PracticeEntryLog;
+import onsite.app.platform.registry.PracticeEntryLog;
 import onsite.app.platform.store.Store;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -18,10 +18,10 @@ import onsite.app.FeatureRegistry;
 import onsite.app.OldRows;
 import onsite.app.TestContent;
 import onsite.app.interview.mock.MockSessionService;
-import onsite.app.platform.attempts.PracticeEntry;
-import onsite.app.platform.attempts.PracticeEntryLog;
 import onsite.app.platform.context.Feature;
 import onsite.app.platform.registry.ExerciseStage;
+import onsite.app.platform.registry.PracticeEntry;
+import onsite.app.platform.registry.PracticeEntryLog;
 import onsite.app.platform.rounds.FirstSight;
 import onsite.app.platform.rounds.MedianStageDurations;
 import onsite.app.platform.rounds.MockEvent;
@@ -88,7 +88,7 @@ class LoopReadinessTest {
                         ALL.catalog(),
                         ExerciseStage::ids,
                         _ -> Optional.empty(),
-                        Feature.formats(FeatureRegistry.ALL)::rule),
+                        Feature.roundKinds(FeatureRegistry.ALL)::measure),
                 CLOCK);
         var firstSight = new FirstSight(store.journal(), rounds, scores);
         readiness = new InterviewLoopReadiness(

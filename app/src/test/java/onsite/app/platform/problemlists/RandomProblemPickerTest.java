@@ -13,7 +13,6 @@ import java.util.TreeSet;
 import onsite.app.TestContent;
 import onsite.app.exercises.coding.CodingProblemsFeature;
 import onsite.app.platform.registry.ExerciseRegistry;
-import onsite.app.platform.registry.ProblemQuery;
 import onsite.app.platform.store.SubmissionHistory.Standing;
 import onsite.catalog.ProblemCatalog;
 import onsite.exercise.ExerciseId;

@@ -84,7 +84,7 @@ class KataRoundTest {
                             TestContent.all().catalog(),
                             List::of,
                             _ -> Optional.empty(),
-                            Feature.formats(FeatureRegistry.ALL)::rule),
+                            Feature.roundKinds(FeatureRegistry.ALL)::measure),
                     Clock.fixed(after(200), ZoneOffset.UTC));
 
             return scores.of(RoundState.of(log.of(round)).orElseThrow()).vote();

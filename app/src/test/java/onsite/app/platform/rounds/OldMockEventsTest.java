@@ -11,7 +11,7 @@ import java.util.OptionalInt;
 import java.util.Random;
 import onsite.app.OldRows;
 import onsite.app.TestContext;
-import onsite.app.platform.attempts.PracticeEntry;
+import onsite.app.platform.registry.PracticeEntry;
 import onsite.app.platform.rounds.MockEventLog.Event;
 import onsite.app.platform.store.JournalEntry;
 import onsite.app.platform.store.SessionId;

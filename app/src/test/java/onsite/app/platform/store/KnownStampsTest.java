@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
 import java.util.List;
-import onsite.app.platform.attempts.PracticeEntryLog;
-import onsite.app.platform.lessons.LessonEntries;
+import onsite.app.platform.registry.LessonEntries;
+import onsite.app.platform.registry.PracticeEntryLog;
 import onsite.app.platform.store.JournalEntryKind.Text;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;

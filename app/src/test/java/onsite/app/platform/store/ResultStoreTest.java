@@ -25,9 +25,9 @@ import onsite.app.platform.rounds.MockEvent;
 import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.RoundPlan;
 import onsite.app.platform.rounds.RoundResults;
-import onsite.app.platform.rounds.RoundRule;
 import onsite.app.platform.rounds.RoundScorer;
 import onsite.app.platform.rounds.RoundState;
+import onsite.app.platform.rounds.StandardMeasure;
 import onsite.coach.mock.RoundResult;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
@@ -49,8 +49,8 @@ class ResultStoreTest {
     private static final ExerciseId KATA = ExerciseId.of("kata:bounded-queue");
     private static final SessionId ROUND = SessionId.next(new Random(1));
     private static final SubmissionId SUBMISSION = SubmissionId.next(NOON, new Random(2));
-    private static final RoundRule TODAY = RoundRule.VERDICTS;
-    private static final RoundRule LATER = RoundRule.TESTS;
+    private static final StandardMeasure TODAY = StandardMeasure.VERDICTS;
+    private static final StandardMeasure LATER = StandardMeasure.TESTS;
 
     @TempDir
     private Path folder;
@@ -82,7 +82,7 @@ class ResultStoreTest {
             add(store, new MockEvent.Run(0, Optional.of(SUBMISSION)), NOON);
             add(store, new MockEvent.Ended(OptionalInt.empty()), END);
 
-            assertThat(result(store, RoundRule.CODING).settled()).isFalse();
+            assertThat(result(store, StandardMeasure.CODING).settled()).isFalse();
             assertThat(stored(store)).isEmpty();
         }
     }
@@ -116,7 +116,7 @@ class ResultStoreTest {
     void aMissingProblemStoresNothing(Databases database) {
         try (Store store = database.open(folder, "here")) {
             finish(store, ExerciseId.problem(new Slug("no-such-problem")));
-            assertThat(result(store, RoundRule.CODING).vote()).isEmpty();
+            assertThat(result(store, StandardMeasure.CODING).vote()).isEmpty();
             assertThat(stored(store)).isEmpty();
         }
     }
@@ -210,11 +210,11 @@ class ResultStoreTest {
         return store.journal().results(KeptMeasurement.KIND).all(ROUND.text());
     }
 
-    private static RoundResult result(Store store, RoundRule rule) {
+    private static RoundResult result(Store store, StandardMeasure rule) {
         return result(store, rule, END.plusSeconds(60));
     }
 
-    private static RoundResult result(Store store, RoundRule rule, Instant now) {
+    private static RoundResult result(Store store, StandardMeasure rule, Instant now) {
         Clock clock = Clock.fixed(now, ZoneOffset.UTC);
         Journal journal = store.journal();
         var scorer = new RoundScorer(journal, TestContent.all().catalog(), List::of, _ -> Optional.empty(), _ -> rule);

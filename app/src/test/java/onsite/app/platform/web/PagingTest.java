@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import onsite.app.platform.html.Page;
 import org.junit.jupiter.api.Test;
 
 class PagingTest {

@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.stream.Stream;
 import onsite.app.TestContent;
-import onsite.app.platform.authoring.CatalogOverviewTable;
+import onsite.app.admin.authoring.CatalogOverviewTable;
 import onsite.app.platform.problemlists.CuratedProblemList;
 import onsite.app.platform.problemlists.FilteredProblemList;
 import onsite.app.platform.registry.TopicNames;

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import onsite.app.TestContent;
 import onsite.app.platform.problemlists.CuratedProblemList;
-import onsite.app.platform.problemlists.PersonalList;
+import onsite.app.platform.registry.PersonalList;
 import onsite.app.study.historyimport.ListPlacement.Unplaced;
 import onsite.exercise.Problem;
 import onsite.exercise.Slug;

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import onsite.app.TestContent;
-import onsite.app.platform.importpreview.ImportAnswers;
+import onsite.app.study.importpreview.ImportAnswers;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 

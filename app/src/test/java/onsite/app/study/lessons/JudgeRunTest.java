@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import onsite.app.platform.report.Report;
-import onsite.app.platform.submissions.VerdictBadge;
+import onsite.app.platform.report.VerdictBadge;
 import onsite.exercise.Judgement;
 import onsite.exercise.Language;
 import onsite.exercise.Slug;

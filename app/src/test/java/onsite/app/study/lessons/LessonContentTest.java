@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import onsite.app.TestContent;
-import onsite.app.platform.lessons.LearningPath;
-import onsite.app.platform.lessons.Lesson;
-import onsite.app.platform.lessons.LessonCatalog;
+import onsite.app.platform.registry.LearningPath;
+import onsite.app.platform.registry.Lesson;
+import onsite.app.platform.registry.LessonCatalog;
 import onsite.exercise.Language;
 import org.junit.jupiter.api.Test;
 

@@ -16,7 +16,7 @@ import onsite.app.ApiClient;
 import onsite.app.FeatureRegistry;
 import onsite.app.Server;
 import onsite.app.platform.command.CommandContext;
-import onsite.app.platform.terminal.Terminal;
+import onsite.app.platform.text.Terminal;
 import org.jsoup.Jsoup;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -23,10 +23,10 @@ import java.util.stream.Stream;
 import onsite.app.FeatureRegistry;
 import onsite.app.TestContent;
 import onsite.app.platform.context.Feature;
-import onsite.app.platform.lessons.LessonCatalog;
 import onsite.app.platform.practice.PracticeHistory;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.registry.ExerciseStage;
+import onsite.app.platform.registry.LessonCatalog;
 import onsite.app.platform.rounds.FirstSight;
 import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.rounds.MockRoundHistory;
@@ -220,7 +220,7 @@ record PlanCase(Company company, Level level, int days, Plan plan) {
                 content.catalog(),
                 ExerciseStage::ids,
                 id -> Feature.timing(FeatureRegistry.ALL, id, content),
-                Feature.formats(FeatureRegistry.ALL)::rule);
+                Feature.roundKinds(FeatureRegistry.ALL)::measure);
         var results = new RoundResults(journal, scorer, clock);
         return new StudyPlanService(content, practice, new FirstSight(journal, practice.rounds(), results), clock);
     }

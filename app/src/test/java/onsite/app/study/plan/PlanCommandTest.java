@@ -25,7 +25,7 @@ import onsite.app.Ran;
 import onsite.app.TestContent;
 import onsite.app.platform.schedule.StoredInterviewTarget;
 import onsite.app.platform.store.Store;
-import onsite.app.platform.terminal.Terminal;
+import onsite.app.platform.text.Terminal;
 import onsite.exercise.Language;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.Level;

@@ -1,13 +1,11 @@
 package onsite.objectdesign.review;
 
 import com.sun.source.tree.AssignmentTree;
-import com.sun.source.tree.BlockTree;
 import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.CompoundAssignmentTree;
 import com.sun.source.tree.ExpressionTree;
 import com.sun.source.tree.MemberSelectTree;
 import com.sun.source.tree.MethodInvocationTree;
-import com.sun.source.tree.StatementTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.tree.UnaryTree;
 import com.sun.source.util.TreeScanner;
@@ -53,13 +51,6 @@ final class SyntaxTrees {
     /// The nodes of one kind, in preorder.
     static <T extends Tree> Stream<T> find(@Nullable Tree root, Class<T> kind) {
         return nodes(root).stream().filter(kind::isInstance).map(kind::cast);
-    }
-
-    /// The number of statements, including nested ones. A block doesn't count as one.
-    static int statements(@Nullable Tree root) {
-        return (int) find(root, StatementTree.class)
-                .filter(each -> !(each instanceof BlockTree))
-                .count();
     }
 
     /// The variables that are assigned, incremented or decremented.

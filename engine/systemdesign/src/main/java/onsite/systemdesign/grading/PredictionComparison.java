@@ -81,13 +81,6 @@ public final class PredictionComparison {
         return typed + (unit.matches("\\w+") ? " " : "") + unit;
     }
 
-    /// Whether it can be compared with a measurement. `under 500 ms` is true of 26 ms, but nowhere near it, so a bound
-    /// only works for an error rate, which is compared in percentage points.
-    public static boolean isComparable(String typed, String measure) {
-        return !Double.isNaN(number(typed, Measure.ERRORS))
-                && (measure.equals(Measure.ERRORS.id()) || !BOUND.matcher(typed).find());
-    }
-
     /// Parses a prediction, or returns NaN. Accepts `1 s` where the page expects milliseconds.
     private static double number(String typed, Measure measure) {
         try {

@@ -72,8 +72,4 @@ public record RouteStep(
     RouteStep afterMissIn(String cache) {
         return new RouteStep(cache, to, reads, writes, given, true, beforeReply);
     }
-
-    RouteStep afterReply() {
-        return new RouteStep(from, to, reads, writes, given, onMiss, false);
-    }
 }

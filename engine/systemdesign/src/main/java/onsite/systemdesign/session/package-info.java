@@ -2,7 +2,7 @@
 /// [DesignEvent]s, and in a guided round, the [DesignInterviewer] comments on them.
 ///
 /// A session has an [EstimateSheet], a [CurrentDesign], [DiveResults] and a [DesignTranscript]. [ModelResponses] knows
-/// when it's a model's turn, [DesignDiscussion] tracks what was open during each message, and [ReadBack] has the
+/// what a model has said, [DesignDiscussion] tracks what was open during each message, and [ReadBack] has the
 /// candidate confirm the design.
 @NullMarked
 package onsite.systemdesign.session;

@@ -9,12 +9,12 @@ import onsite.app.platform.context.UserContext;
 import onsite.app.platform.modelclient.BackgroundRequests;
 import onsite.app.platform.modelclient.LanguageModelClient;
 import onsite.app.platform.modelclient.LanguageModelClient.Unavailable;
-import onsite.app.platform.pasted.PastedProblems;
-import onsite.app.platform.refusal.RefusalException;
-import onsite.app.platform.refusal.Refusals;
+import onsite.app.platform.registry.PastedProblems;
 import onsite.app.platform.store.PersonId;
 import onsite.app.platform.submissions.SharedProgramRunner;
-import onsite.app.platform.terminal.BadInputException;
+import onsite.app.platform.text.BadInputException;
+import onsite.app.platform.text.RefusalException;
+import onsite.app.platform.text.Refusals;
 import onsite.exercise.Slug;
 
 /// Runs [ProblemMaker]s in the background, so that no page waits for a model or a check. Thread-safe.

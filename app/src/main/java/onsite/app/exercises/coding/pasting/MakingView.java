@@ -1,13 +1,13 @@
 package onsite.app.exercises.coding.pasting;
 
 import java.util.Optional;
+import onsite.app.platform.html.Form;
 import onsite.app.platform.modelclient.LlmEndpoint;
-import onsite.app.platform.pasted.PastedProblem;
-import onsite.app.platform.pasted.PastedProblem.Step;
-import onsite.app.platform.pasted.PastedProblem.Work;
-import onsite.app.platform.pasted.PastedProblems;
-import onsite.app.platform.submissions.ProblemStatement;
-import onsite.app.platform.web.Form;
+import onsite.app.platform.registry.PastedProblem;
+import onsite.app.platform.registry.PastedProblem.Step;
+import onsite.app.platform.registry.PastedProblem.Work;
+import onsite.app.platform.registry.PastedProblems;
+import onsite.app.platform.report.ProblemStatement;
 import onsite.exercise.Problem;
 import onsite.exercise.Slug;
 

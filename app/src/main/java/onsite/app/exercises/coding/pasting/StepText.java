@@ -1,9 +1,9 @@
 package onsite.app.exercises.coding.pasting;
 
 import java.util.List;
-import onsite.app.platform.pasted.PastedProblem;
-import onsite.app.platform.pasted.PastedProblem.Step;
-import onsite.app.platform.pasted.PastedProblem.Work;
+import onsite.app.platform.registry.PastedProblem;
+import onsite.app.platform.registry.PastedProblem.Step;
+import onsite.app.platform.registry.PastedProblem.Work;
 import onsite.catalog.PastedExamples;
 import onsite.exercise.Example;
 import onsite.exercise.InterviewerNotes;

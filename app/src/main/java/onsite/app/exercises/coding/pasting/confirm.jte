@@ -5,7 +5,7 @@
   @if(proposal.isPresent())
   !{var assumptions = proposal.get().problem().interview().clarifications();}
   <h3>${proposal.get().problem().name()}</h3>
-  @template.platform.submissions.blocks(statement = proposal.get().statement(), usable = false)
+  @template.platform.report.statement(statement = proposal.get().statement(), usable = false)
   <pre class="value wrapped" tabindex="0" role="group" aria-label="Signature">${proposal.get().signature()}</pre>
   <p class="hint-line" id="checked-examples">${proposal.get().checked()}</p>
   @if(!assumptions.isEmpty())

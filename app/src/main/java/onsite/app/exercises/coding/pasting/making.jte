@@ -1,4 +1,4 @@
-@import onsite.app.platform.pasted.PastedProblem.Step
+@import onsite.app.platform.registry.PastedProblem.Step
 @param onsite.app.platform.web.PageLayout chrome
 @param onsite.app.exercises.coding.pasting.MakingView view
 !{String model = view.hasSandbox() ? view.modelName() : "";}

@@ -1,4 +1,4 @@
-@import onsite.app.platform.pasted.PastedProblem.Step
+@import onsite.app.platform.registry.PastedProblem.Step
 @param onsite.app.exercises.coding.pasting.MakingView view
 !{boolean isSecond = view.isAt(Step.SOLVE);}
 !{boolean isRepair = !view.work().feedback().isEmpty();}

@@ -1,7 +1,7 @@
 package onsite.app.exercises.coding.pasting;
 
 import java.nio.file.Path;
-import onsite.app.platform.pasted.PastedProblem;
+import onsite.app.platform.registry.PastedProblem;
 import onsite.catalog.PastedPackage;
 import onsite.exercise.TestAuthor;
 

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import onsite.app.platform.web.Form;
+import onsite.app.platform.html.Form;
 import onsite.catalog.PastedPackage;
 import onsite.exercise.AnswerCheckerType;
 import onsite.exercise.Example;

@@ -1,0 +1,13 @@
+package onsite.app.platform.answers;
+
+import java.util.Optional;
+import onsite.app.platform.html.Html;
+import onsite.app.platform.registry.Recommendation;
+
+/// A mock round's debrief, for any page that shows it.
+///
+/// @param head the grade, or else what was measured
+/// @param text the reader's debrief, or the ways to get one
+/// @param lines the whole round, which quotes link to
+/// @param next the exercise for its main weakness
+public record DebriefParts(Html head, Html text, Html facts, Html coach, Html lines, Optional<Recommendation> next) {}

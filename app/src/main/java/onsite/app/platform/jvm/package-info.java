@@ -1,5 +1,0 @@
-/// Keeps Onsite's own JVM small while it's idle ([IdleGarbageCollector]) and quick to start ([BackgroundAotTraining]).
-@NullMarked
-package onsite.app.platform.jvm;
-
-import org.jspecify.annotations.NullMarked;

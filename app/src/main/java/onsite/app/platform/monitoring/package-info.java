@@ -1,5 +1,0 @@
-/// Logs ([Logging]), and the health check and metrics ([MonitoringRoutes]).
-@NullMarked
-package onsite.app.platform.monitoring;
-
-import org.jspecify.annotations.NullMarked;

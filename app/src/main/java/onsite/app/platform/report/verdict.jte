@@ -1,0 +1,3 @@
+@import onsite.app.platform.report.VerdictBadge
+@param VerdictBadge sign
+<span class="verdict ${sign.tone()}">${sign.svg()}${sign.label()}</span>

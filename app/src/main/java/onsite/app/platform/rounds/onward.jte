@@ -1,6 +1,0 @@
-@param String address
-@template.platform.web.panel(
-    eyebrow = "Up next",
-    size = "small",
-    title = address.startsWith("/mocks/") ? "Back to your mock interview" : "The next question",
-    actions = @`<a class="button primary big" href="${address}">Continue</a>`)

@@ -1,2 +1,0 @@
-@param onsite.app.platform.web.ExerciseThumbnail sketch
-<svg class="sketch" viewBox="0 0 160 80" aria-hidden="true">${sketch.shapes()}</svg>
