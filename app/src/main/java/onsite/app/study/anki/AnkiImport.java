@@ -89,7 +89,7 @@ public final class AnkiImport {
         decks.cards().forEach(card -> builtIn.add(card.id().text()));
     }
 
-    /// Whether a file is an Anki export. Peeks at the stream without consuming it. Old text exports have no header,
+    /// Whether a file has cards. Peeks at the stream without consuming it. Old text exports have no header,
     /// but end in `.txt`.
     public static boolean recognizes(BufferedInputStream in, String name) throws IOException {
         String start = TextFileDecoder.decode(peek(in, 4096));
@@ -97,6 +97,7 @@ public final class AnkiImport {
                 start.replaceFirst("^(\ufeff|ï»¿)", "").lines().findFirst().orElse("");
         return isZip(in)
                 || AnkiTextReader.HEADER.matcher(first).matches()
+                || AnkiTextReader.namesCardColumns(first)
                 || (name.toLowerCase(Locale.ROOT).endsWith(".txt")
                         && first.contains("\t")
                         && !first.matches("(?i)\\s*\\{\\s*\".*|(.*\t)?company( name)?(\t.*)?"));

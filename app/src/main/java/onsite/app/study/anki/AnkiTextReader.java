@@ -22,6 +22,11 @@ final class AnkiTextReader {
     static final Pattern HEADER =
             Pattern.compile("(?i)#(separator|html|tags|columns|notetype|deck|(?:guid|notetype|deck|tags) column):(.*)");
     private static final Pattern HTML = Pattern.compile("(?i)</[a-z]+>|<(br|hr|img)\\b[^<>]*>|&(nbsp|amp|lt|gt);");
+    /// Unlike a comment, `#include` or `# of cores` has an answer beside it.
+    private static final Pattern CARD_WITH_HASH = Pattern.compile("#.*\\t\\s*\\S.*|#\\S.*[,;|]\\s*[^,;|\\s].*");
+
+    private static final Pattern COLUMN_NAMES = Pattern.compile(
+            "(?i)\\W*(q|questions?|front|prompt|term)\\W*[\\t,;|]\\W*(a|answers?|back|definition)\\W*([\\t,;|].*)?");
     private static final Map<String, Character> SEPARATORS =
             Map.of("tab", '\t', "comma", ',', "semicolon", ';', "space", ' ', "pipe", '|', "colon", ':');
 
@@ -37,12 +42,20 @@ final class AnkiTextReader {
     AnkiTextReader(String text) {
         List<String> lines = new ArrayList<>(text.lines().toList());
         for (int i = 0; i < lines.size() && lines.get(i).startsWith("#"); i++) {
-            Matcher header = HEADER.matcher(lines.set(i, "")); // keeps the numbers of the others
+            Matcher header = HEADER.matcher(lines.get(i));
             if (header.matches()) {
                 headers.put(header.group(1).toLowerCase(Locale.ROOT), header.group(2));
+            } else if (headers.isEmpty() && CARD_WITH_HASH.matcher(lines.get(i)).matches()) {
+                break;
             }
+            lines.set(i, ""); // keeps the numbers of the others
         }
         this.body = String.join("\n", lines).replace('\u00a0', KEPT_SPACE);
+    }
+
+    /// Whether a table's first line names its columns as those of cards.
+    static boolean namesCardColumns(String line) {
+        return COLUMN_NAMES.matcher(line).matches();
     }
 
     /// Reads a file that Onsite wrote, a piece at a time. All its fields are quoted, so a row ends where quotes pair
@@ -73,12 +86,69 @@ final class AnkiTextReader {
         if (!literal.isEmpty() && !literal.startsWith("\"")) {
             return SEPARATORS.getOrDefault(header("separator"), literal.charAt(0));
         }
-        return Stream.of('\t', '|', ';', ',')
-                .filter(each -> Csv.rows(body, each).stream()
-                        .limit(1)
-                        .anyMatch(row -> row.cells().size() > 1))
-                .findFirst()
-                .orElse('\t');
+        if (Csv.rows(body, '\t').stream().limit(1).anyMatch(AnkiTextReader::isSplit)) {
+            return '\t';
+        }
+        // The others also occur in text, so take the one that splits the most rows.
+        char best = '\t';
+        long most = 0;
+        for (char separator : List.of('\t', '|', ';', ',')) {
+            long split = Csv.rows(body, separator).stream()
+                    .filter(AnkiTextReader::isSplit)
+                    .count();
+            if (split > most) {
+                best = separator;
+                most = split;
+            }
+        }
+        return best;
+    }
+
+    private static boolean isSplit(Csv.Row row) {
+        return row.cells().size() > 1;
+    }
+
+    /// Anki's own files are exact. One that somebody typed may name its columns, and have answers of several lines.
+    private List<Csv.Row> rows() {
+        char separator = separator();
+        List<Csv.Row> rows = Csv.rows(body, separator);
+        if (!headers.isEmpty() || rows.isEmpty()) {
+            return rows;
+        }
+        boolean hasNames = namesCardColumns(String.join("\t", rows.getFirst().cells()));
+        List<Csv.Row> cards = rows.subList(hasNames ? 1 : 0, rows.size());
+        return separator == '\t' ? withWholeAnswers(cards) : cards;
+    }
+
+    private List<Csv.Row> withWholeAnswers(List<Csv.Row> rows) {
+        List<String> lines = body.lines().toList();
+        List<Csv.Row> whole = new ArrayList<>();
+        int next = 0;
+        while (next < rows.size()) {
+            Csv.Row row = rows.get(next++);
+            var lastCell =
+                    new StringBuilder(row.cells().isEmpty() ? "" : row.cells().getLast());
+            while (isSplit(row) && next < rows.size() && continuesAnswer(rows.get(next))) {
+                lastCell.append('\n').append(lines.get(rows.get(next++).line() - 1));
+            }
+            List<String> cells = new ArrayList<>(row.cells());
+            if (isSplit(row)) {
+                cells.set(cells.size() - 1, lastCell.toString());
+            }
+            whole.add(new Csv.Row(row.line(), cells, row.open()));
+        }
+        return whole;
+    }
+
+    /// A line with a question or a cloze is a card of its own, even if it lacks an answer.
+    private static boolean continuesAnswer(Csv.Row row) {
+        if (row.open() || row.cells().size() != 1) {
+            return false;
+        }
+        String text = row.cells().getFirst();
+        return !text.contains("?")
+                && !text.contains("\n")
+                && new Cloze(text).numbers().isEmpty();
     }
 
     /// Zero-based index, or -1 if the file has no such column.
@@ -99,7 +169,7 @@ final class AnkiTextReader {
                 : HTML.matcher(body).find();
         List<Integer> others =
                 Stream.of("guid", "notetype", "deck", "tags").map(this::column).toList();
-        for (Csv.Row row : Csv.rows(body, separator())) {
+        for (Csv.Row row : rows()) {
             if (row.open()) {
                 throw new AnkiImport.Refused(
                         "A quote opens in line " + row.line() + " and never closes. Close it, or remove it.");

@@ -54,8 +54,9 @@ record OwnNumbering(ProblemIndex index) {
         boolean countsFromOne = run.size() > 1 && run.getFirst().name().number() == 1;
         boolean isCounted = countsFromOne ? disagreeing >= agreeing : disagreeing > Math.max(1, agreeing);
         // Translated titles can't disagree, so a run that none of our titles confirms may count from anywhere.
+        // Two entries in a row may be chance, unless one of their titles has another number.
         boolean isUnconfirmed = agreeing == 0
-                && run.size() > 2
+                && run.size() >= (disagreeing > 0 ? 2 : 3)
                 && run.stream()
                         .anyMatch(each -> index.numbered(each.name().number()).isPresent());
         return isCounted || isUnconfirmed ? run : List.of();

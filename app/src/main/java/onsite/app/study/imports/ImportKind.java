@@ -39,7 +39,7 @@ enum ImportKind implements KebabCaseEnum {
         String start = TextFileDecoder.decode(in.readNBytes(SAMPLE_BYTES));
         in.reset();
         if (AnkiImport.recognizes(in, "")) {
-            return List.of(CARDS); // a package, or text with Anki's header
+            return List.of(CARDS); // a package, or text with a header for cards
         }
         boolean hasTabs = AnkiImport.recognizes(in, name.replaceFirst("(?i)^-$|\\.tsv$", ".txt"));
         boolean isUnreadable = (start.isBlank() || start.contains("\0")) && !name.matches("(?i)-|.*\\.(txt|[ct]sv|md)");

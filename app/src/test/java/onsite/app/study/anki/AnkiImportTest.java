@@ -105,6 +105,43 @@ class AnkiImportTest {
         return "x'" + HexFormat.of().formatHex(message.getBytes(UTF_8)) + "'";
     }
 
+    private List<String> cardsOf(String name, String text) throws IOException {
+        run("cards", "import", Files.writeString(home.resolve(name), text).toString());
+        return cards();
+    }
+
+    @Test
+    void theSeparatorIsTheOneThatSplitsTheMostRows() throws IOException {
+        assertThat(cardsOf("bits.csv", "Is a | b an OR?,Yes\nDoes for(;;) end?,No\nWhat is a lock?,A mutex\n"))
+                .containsExactlyInAnyOrder(
+                        "Is a | b an OR? → Yes", "Does for(;;) end? → No", "What is a lock? → A mutex");
+    }
+
+    @Test
+    void aFirstCardMayStartWithAHashButACommentIsNone() throws IOException {
+        assertThat(cardsOf("c.txt", "# My deck, from March\n#pragma once does what?\tGuards a header\nSSH port?\t22\n"))
+                .hasSize(2)
+                .anyMatch(card -> card.endsWith("pragma once does what? → Guards a header"));
+    }
+
+    @Test
+    void columnNamesMakeATableCardsAndAreNoCard() throws IOException {
+        Path file = Files.writeString(home.resolve("deck.csv"), "Question,Answer,Tags\nWhat is a latch?,A gate,\n");
+
+        assertThat(run("import", file.toString()).out()).isEqualTo("Added 1 card.\n");
+        assertThat(cards()).containsExactly("What is a latch? → A gate");
+    }
+
+    @Test
+    void aLineWithoutATabContinuesTheAnswerUnlessItAsks() throws IOException {
+        List<String> cards =
+                cardsOf("long.txt", "ACID\tatomic\nconsistent, isolated\ndurable\nWhat is CAP?\nTTL\tTime to live\n");
+
+        assertThat(cards).hasSize(2).noneMatch(card -> card.contains("CAP"));
+        assertThat(cards)
+                .anySatisfy(card -> assertThat(card).containsSubsequence("ACID →", "atomic", "isolated", "durable"));
+    }
+
     @Test
     void aTextExportIsAddedOnceEvenAfterItsCardWasRemoved() {
         String file = "src/test/resources/onsite/app/study/anki/anki-notes.txt";

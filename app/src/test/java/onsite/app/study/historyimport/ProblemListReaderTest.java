@@ -103,6 +103,14 @@ class ProblemListReaderTest {
     }
 
     @Test
+    void aTypoInAShortNumberedListOnlyAffectsItsOwnLine() {
+        String list = "11. Coin Change\n12. House Robbr";
+
+        assertThat(slugs(list)).isEqualTo(slugs("Coin Change"));
+        assertThat(READER.read(list).unplaced()).extracting(Unplaced::number).containsExactly(2);
+    }
+
+    @Test
     void aPositionIsNeverTakenForALeetCodeNumber() {
         ListPlacement placement = READER.read("1. Gray Code\n2. 零钱兑换\n3. Cherry Pickup");
         assertThat(placement.found()).isEmpty();
