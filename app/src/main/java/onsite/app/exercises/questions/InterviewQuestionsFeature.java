@@ -81,7 +81,7 @@ public final class InterviewQuestionsFeature implements Feature {
     private static RoundKind.Builder kind(RoundType type, int minutes) {
         return RoundKind.builder(type.id(), ExerciseId.QUESTION, type, RoundLength.fixed(minutes))
                 .draw(new ExerciseDraw.AsInLoop())
-                .measure(StandardMeasure.WORDS);
+                .measure(StandardMeasure.NOTHING);
     }
 
     @Override

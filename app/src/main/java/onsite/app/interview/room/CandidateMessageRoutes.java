@@ -11,12 +11,12 @@ import onsite.app.interview.mock.MockContext;
 import onsite.app.interview.mock.MockFormFields;
 import onsite.app.interview.mock.MockUserContext;
 import onsite.app.interview.mock.RoundExerciseRequest;
-import onsite.app.platform.modelclient.InterviewerSeat;
 import onsite.app.platform.rounds.Conversation;
 import onsite.app.platform.rounds.ConversationLine;
 import onsite.app.platform.rounds.MockEvent;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.text.DisplaySanitizer;
+import onsite.app.platform.text.RecordJson;
 import onsite.app.platform.text.Refusals;
 import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.Routes;
@@ -126,7 +126,7 @@ final class CandidateMessageRoutes implements Routes {
         if (isFromApp(request)) {
             String words = Interviewer.spoken(MockFormFields.text(request.context(), "turn"));
             Conversation now = RoundRunner.of(request.reloaded()).conversation();
-            now.store(Conversation.Turn.by(InterviewerSeat.APP, words), now.mark());
+            now.store(Conversation.Turn.by(RoundRunner.APP, words), now.mark());
         } else if (request.context().formParam("spoken") == null) {
             runner.startTurn();
         }
@@ -199,8 +199,8 @@ final class CandidateMessageRoutes implements Routes {
         runner.reloaded().ifPresent(now -> now.conversation().say(result));
     }
 
-    /// The page calls this now and then, so that the interviewer can speak up, and to follow a reply that's arriving.
-    /// Responds with 204 if nothing has changed.
+    /// The page calls this now and then, so that the interviewer can speak up. With the field `seen`, which is the
+    /// version of a reply that's arriving, it gets the next one as JSON. Responds with 204 if nothing has changed.
     private static void observe(MockUserContext mock, Context context) {
         RoundState round = mock.round(context);
         if (round.ended() || round.current().isEmpty()) {
@@ -208,10 +208,14 @@ final class CandidateMessageRoutes implements Routes {
             return;
         }
         var runner = RoundRunner.of(mock, round, round.current().get());
-        if (runner.seat().stream(context)) {
-            return;
-        }
-        if (runner.speakUp()) {
+        String seen = FormParams.field(context, "seen");
+        if (seen.matches("-?\\d{1,9}")) {
+            runner.turns()
+                    .await(Integer.parseInt(seen))
+                    .ifPresentOrElse(
+                            progress -> context.contentType("application/json").result(RecordJson.write(progress)),
+                            () -> context.status(HttpStatus.NO_CONTENT));
+        } else if (runner.speakUp()) {
             context.redirect(round.address(), HttpStatus.SEE_OTHER);
         } else {
             context.status(HttpStatus.NO_CONTENT);

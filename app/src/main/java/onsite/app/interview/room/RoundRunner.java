@@ -13,7 +13,6 @@ import onsite.app.interview.mock.AssessmentCloser;
 import onsite.app.interview.mock.CandidateWork;
 import onsite.app.interview.mock.MockUserContext;
 import onsite.app.interview.mock.RoundExerciseRequest;
-import onsite.app.platform.modelclient.InterviewerSeat;
 import onsite.app.platform.roundkinds.Workspace;
 import onsite.app.platform.rounds.Conversation;
 import onsite.app.platform.rounds.ConversationLine;
@@ -33,6 +32,9 @@ import onsite.interviewer.Transcript;
 ///
 /// @param item the exercise that's being discussed
 record RoundRunner(MockUserContext mock, RoundState round, RoundExerciseState item, Conversation conversation) {
+    /// Stands for the model's name if an app holds the interview.
+    static final String APP = "your assistant";
+
     /// After this long without a word or an edit, the interviewer may speak up.
     static final Duration QUIET_MAX = Duration.ofMinutes(4);
 
@@ -61,14 +63,14 @@ record RoundRunner(MockUserContext mock, RoundState round, RoundExerciseState it
         return conversation instanceof ExerciseConversation it ? Optional.of(it) : Optional.empty();
     }
 
-    InterviewerSeat seat() {
-        return new InterviewerSeat(mock.app().model(mock.user()), round.subject(), round.conversation(item.index()));
+    ModelTurns turns() {
+        return new ModelTurns(this);
     }
 
     boolean isHeldByApp() {
         return conversation
                 .latestTurn()
-                .filter(turn -> turn.model().equals(InterviewerSeat.APP))
+                .filter(turn -> turn.model().equals(APP))
                 .isPresent();
     }
 
@@ -114,17 +116,14 @@ record RoundRunner(MockUserContext mock, RoundState round, RoundExerciseState it
     ///
     /// @return false if no model in Setup interviews
     boolean startTurn() {
-        return !round.plan().shared()
-                && !item.plan().assessed()
-                && !isHeldByApp()
-                && seat().takeTurn(new ModelTurns(this));
+        return !round.plan().shared() && !item.plan().assessed() && !isHeldByApp() && turns().begin();
     }
 
     /// Mentions the clock near the end, and lets the model take a turn that's due.
     ///
     /// @return whether the interviewer speaks
     boolean speakUp() {
-        if (round.paused() || round.plan().shared() || item.plan().assessed() || seat().isSpeaking()) {
+        if (round.paused() || round.plan().shared() || item.plan().assessed() || turns().isSpeaking()) {
             return false;
         }
         Optional<Reply> clock = Narrator.clock(left(), transcript());

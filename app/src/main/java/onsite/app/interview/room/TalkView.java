@@ -29,9 +29,9 @@ public record TalkView(
         Conversation conversation = runner.conversation();
         Optional<ExerciseConversation> inRound = runner.inRound();
         boolean isHeldByApp = runner.isHeldByApp();
-        ModelAccess access = runner.seat().access();
+        ModelAccess access = runner.mock().app().model(runner.mock().user());
         Optional<String> model = isHeldByApp ? Optional.empty() : access.interviewerName();
-        boolean isSpeaking = model.isPresent() && (runner.seat().isSpeaking() || isStale(runner));
+        boolean isSpeaking = model.isPresent() && (runner.turns().isSpeaking() || isStale(runner));
         boolean isGuided = !isHeldByApp && (model.isEmpty() || runner.isModelDown());
         return new TalkView(
                 conversation,

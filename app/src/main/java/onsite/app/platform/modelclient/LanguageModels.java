@@ -46,7 +46,7 @@ public final class LanguageModels {
         return store;
     }
 
-    InterviewerTurns turns() {
+    public InterviewerTurns turns() {
         return turns;
     }
 

@@ -80,8 +80,9 @@ public final class RoundScorer {
     /// A friend's design round has no simulator.
     List<RoundExerciseState> measurable(RoundState round) {
         return round.gradedItems().stream()
-                .filter(item ->
-                        round.plan().shared() ? item.isProblem() : measures.apply(item.plan()) != StandardMeasure.WORDS)
+                .filter(item -> round.plan().shared()
+                        ? item.isProblem()
+                        : measures.apply(item.plan()) != StandardMeasure.NOTHING)
                 .toList();
     }
 

@@ -19,8 +19,8 @@ public enum StandardMeasure implements Measure {
     VERDICTS,
     /// Like [#VERDICTS], for exercises whose hints can give the answer away.
     VERDICTS_WITH_REVEALING_HINTS,
-    /// Nothing is measured.
-    WORDS;
+    /// For an answer in words, which only a reader can judge.
+    NOTHING;
 
     @Override
     public Optional<Measurement> of(Work work) {
@@ -33,7 +33,7 @@ public enum StandardMeasure implements Measure {
                 scorer.ofProblem(work).or(() -> Optional.of(unmeasurable("Onsite no longer has this problem.")));
             case REPORTED -> scorer.reported(work.item()).or(() -> scorer.byVerdicts(work, false));
             case STAGES -> scorer.byStages(work).or(() -> scorer.byVerdicts(work, false));
-            case VERDICTS, WORDS -> scorer.byVerdicts(work, false);
+            case VERDICTS, NOTHING -> scorer.byVerdicts(work, false);
             case VERDICTS_WITH_REVEALING_HINTS -> scorer.byVerdicts(work, true);
         };
     }
@@ -53,7 +53,7 @@ public enum StandardMeasure implements Measure {
         return switch (this) {
             case CODING -> work.scorer().problem(work).isPresent();
             case STAGES -> work.scorer().timing(work.item().exercise()).isPresent();
-            case TESTS, REPORTED, VERDICTS, VERDICTS_WITH_REVEALING_HINTS, WORDS -> true;
+            case TESTS, REPORTED, VERDICTS, VERDICTS_WITH_REVEALING_HINTS, NOTHING -> true;
         };
     }
 }

@@ -110,8 +110,12 @@ final class LevelsTest {
         String failed = send("submissions", body(2, wrong), "WA");
         assertThat(Jsoup.parse(failed).select("#wrong-call code").text()).startsWith("bestSellers(");
 
+        api.form(round + "/hint", Map.of("item", "0"));
+
         assertThat(debrief(round))
-                .contains("You passed 1 of 4 levels.", "It still failed after 1 submission.", "6 of 20", "a no.");
+                .contains("You passed 1 of 4 levels.", "It still failed after 1 submission.", "a no.")
+                .as("a hint counts even if nothing is submitted after it")
+                .contains("You used 1 hint.", "5 of 20");
     }
 
     @Test

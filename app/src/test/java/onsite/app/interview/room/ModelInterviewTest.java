@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import onsite.app.ApiClient;
 import onsite.app.RecordedCandidate.MovedClock;
@@ -22,14 +23,18 @@ import onsite.app.TestContext;
 import onsite.app.platform.modelclient.ChatServer;
 import onsite.app.platform.modelclient.MockStream;
 import onsite.app.platform.registry.PastedQuestion;
+import onsite.app.platform.rounds.InterviewerReply;
 import onsite.app.platform.rounds.MockEvent;
 import onsite.app.platform.rounds.MockEventLog;
 import onsite.app.platform.store.SessionId;
+import onsite.app.platform.store.SubmissionId;
 import onsite.app.platform.store.erasure.Erasable;
 import onsite.catalog.snapshot.LoadedContent;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.RoundType;
+import onsite.interviewer.Move;
+import onsite.interviewer.Reply;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -311,6 +316,27 @@ class ModelInterviewTest {
         assertThat(lastRequest()).contains("return [0, 0]", "Submission: Wrong Answer on nums");
         assertThat(observe(round)).isEqualTo(204);
         assertThat(chat.requests()).hasSize(1);
+    }
+
+    @Test
+    void aVerdictGetsATurnAlthoughTheModelSpokeWhileTheCodeWasJudged() throws Exception {
+        Instant began = CLOCK.instant();
+        RoundClient round = coding("two-sum");
+        CLOCK.pass(Duration.ofMinutes(1));
+        String judged = ApiClient.json(api.post("/api/v1/submissions", ApiClient.body("two-sum", "python", WRONG)))
+                .get("id")
+                .textValue();
+        var id = new SessionId(round.address().replaceFirst(".*/", ""));
+        var log = new MockEventLog(server.store().journal());
+        log.append(id, new MockEvent.Submitted(0, SubmissionId.of(judged)), began.plusSeconds(10));
+        var meanwhile = InterviewerReply.of(Reply.of(Move.SPEAK, "Let's see.").by("tiny"));
+        log.append(id, new MockEvent.Said(0, "", Optional.of(meanwhile)), began.plusSeconds(20));
+        chat.script(saying("Which input breaks it?"));
+
+        assertThat(observe(round)).isEqualTo(303);
+
+        assertThat(round.reply()).isEqualTo("Which input breaks it?");
+        assertThat(observe(round)).isEqualTo(204);
     }
 
     @Test
