@@ -157,7 +157,7 @@ public record DeepDiveQuestion(
         return new DeepDiveQuestion(
                 id,
                 levels,
-                "You have no cache for me to kill, so %s loses a machine instead. What happens?".formatted(part),
+                "You have no cache, so %s loses a machine instead. What happens?".formatted(part),
                 Optional.of(part + " lost a machine"),
                 after,
                 predict,
