@@ -23,8 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 @ExtendWith(Stage.class)
 class EveryKindOfRoundTest {
-    private static final String WORDS = "Let me think about quokkas first.";
-
     @TempDir
     private Path home;
 
@@ -40,7 +38,7 @@ class EveryKindOfRoundTest {
             for (RoundKind kind : kinds) {
                 start(visit, kind);
                 if (!kind.isAssessment()) {
-                    say(visit.page());
+                    say(visit.page(), words(kind));
                 }
 
                 rooms.put(kind, URI.create(visit.page().url()).getPath());
@@ -53,11 +51,12 @@ class EveryKindOfRoundTest {
                 Page page = visit.open(room).page();
                 if (hasShop(kind)) {
                     giveUpOnTheCause(page);
-                    assertThat(page.locator("main")).containsText(WORDS);
+                    assertThat(page.locator("main")).containsText(words(kind));
                 } else {
                     end(visit, kind);
                 }
-                assertThat(page.locator("#facts, #standing").first()).isVisible();
+                assertThat(page.locator("main")).containsText("All debriefs");
+assertThat(page.locator("#result.grade-line")).isVisible();
             });
         }
     }
@@ -80,17 +79,21 @@ class EveryKindOfRoundTest {
         assertThat(page.locator("#session-head .clock .unit")).hasText("left");
     }
 
-    private static void say(Page page) {
-        Locator box = page.locator("form[data-talk] textarea");
-        box.fill(WORDS);
-        box.press("Enter");
-        assertThat(page.locator("#talk-log .me[id]")).containsText(WORDS);
+    private static String words(RoundKind kind) {
+        return "Let me think about this " + kind.id() + " question first.";
+    }
+
+    /// The button also works before the page's script has loaded.
+    private static void say(Page page, String words) {
+        page.locator("form[data-talk] textarea").fill(words);
+        page.locator("#message button, #send-answer").click();
+        assertThat(page.locator("#talk-log .me[id]")).containsText(words);
     }
 
     private static void end(Visit visit, RoundKind kind) {
         Page page = visit.page();
         if (!kind.isAssessment()) {
-            assertThat(page.locator("#talk-log .me")).containsText(WORDS);
+            assertThat(page.locator("#talk-log .me")).containsText(words(kind));
         }
         page.locator("#session-head form[action$='/end'] button").click();
         page.locator("#ending form[action$='/end'] button").click();
