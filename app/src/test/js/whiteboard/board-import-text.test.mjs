@@ -8,6 +8,11 @@ test("an Excalidraw drawing loses its images and styles, and keeps its bindings"
   assert.deepEqual(JSON.parse(compact(JSON.stringify(drawing))), { type: "excalidraw", elements: [arrow, { type: "freedraw" }] });
 });
 
+test("a draw.io drawing loses its images, and an SVG image all but its diagram", () => {
+  assert.equal(compact('<mxfile>\n <a style="image=data:image/png,iVB+/w==;x=1"/></mxfile>'), '<mxfile><a style="image=data:image/png,;x=1"/></mxfile>');
+  assert.equal(compact('<?xml version="1.0"?><svg content="&lt;mxfile>"><g/></svg>'), '<svg content="&lt;mxfile>"></svg>');
+});
+
 test("any other text goes to the server as it is", () => {
   for (const text of ["graph LR\na --> b", "null", '{"type": "excalidraw", ']) assert.equal(compact(text), text);
 });

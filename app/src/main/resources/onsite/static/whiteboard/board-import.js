@@ -8,7 +8,9 @@ import { compact } from "./board-import-text.js";
 /** The server accepts forms of up to 1 MB, and this one also has the design. */
 const ENCODED_LENGTH_MAX = 800_000;
 const FILE_BYTES_MAX = 50_000_000;
-const TOO_LARGE = "This drawing is too large. Copy only the part that you need.";
+const TOO_LARGE = "This drawing is too large: the limit is about 500 KB without its images. Copy only the part that you need.";
+const FILE_TOO_LARGE = "This file is larger than 50 MB, the limit for a drawing. Copy only the part that you need.";
+const IMAGE = "Onsite can't read an image. Use a draw.io or Excalidraw drawing, or a Mermaid flowchart.";
 
 /**
  * @param {Board} board
@@ -20,7 +22,7 @@ export async function importText(board, text) {
   const before = board.source.text();
   board.select([]);
   board.focus();
-  board.send({ what: "import", drawing, x: board.stage.clientWidth, y: board.stage.clientHeight });
+  board.send({ what: "import", drawing });
   await board.queue.run();
   if (board.source.text() === before) return;
   board.viewport.fit();
@@ -32,8 +34,9 @@ export async function importText(board, text) {
  * @param {File} file
  */
 export async function importFile(board, file) {
-  if (file.type.startsWith("image/")) return board.notify("Onsite can't read an image. Use an Excalidraw drawing or a Mermaid flowchart.");
-  if (file.size > FILE_BYTES_MAX) return board.notify(TOO_LARGE);
+  // An SVG image from draw.io includes its diagram.
+  if (file.type.startsWith("image/") && file.type !== "image/svg+xml") return board.notify(IMAGE);
+  if (file.size > FILE_BYTES_MAX) return board.notify(FILE_TOO_LARGE);
   const text = await file.text().catch(() => undefined);
   return text === undefined ? board.notify(`Onsite couldn't open ${file.name}.`) : importText(board, text);
 }

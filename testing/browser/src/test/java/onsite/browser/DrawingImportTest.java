@@ -68,6 +68,15 @@ final class DrawingImportTest {
                     .setFiles(new FilePayload("orders.excalidraw", "application/json", drawing));
             assertThat(board.part("Orders")).isVisible();
             assertThat(notice).containsText("couldn't read a freehand stroke");
+
+            byte[] image = """
+                    <svg content="&lt;mxGraphModel>&lt;root>&lt;mxCell id='a' value='Billing' vertex='1'/>
+                      &lt;/root>&lt;/mxGraphModel>"><g/></svg>""".getBytes(StandardCharsets.UTF_8);
+            visit.page()
+                    .waitForFileChooser(visit.button("Open a drawing")::click)
+                    .setFiles(new FilePayload("billing.drawio.svg", "image/svg+xml", image));
+            assertThat(board.part("Billing")).isVisible();
+            assertThat(notice).containsText("Is Billing a service?");
         }
     }
 

@@ -3,6 +3,7 @@ package onsite.app.exercises.systemdesign;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
@@ -46,7 +47,7 @@ public final class SimulateCommand implements Callable<Integer> {
 
     @Parameters(
             paramLabel = "FILE",
-            description = "an architecture in YAML, or an Excalidraw or Mermaid drawing to convert")
+            description = "an architecture in YAML, or a draw.io, Excalidraw or Mermaid drawing to convert")
     private Path file = Path.of("");
 
     @Option(names = "--json", description = "print one JSON object")
@@ -62,6 +63,9 @@ public final class SimulateCommand implements Callable<Integer> {
     @Override
     public Integer call() throws JsonProcessingException {
         String text = read();
+        if (DrawingReader.isDrawio(text)) {
+            return printAsDesign(text);
+        }
         var diagnostics = new Diagnostics();
         Optional<Architecture> design = ArchitectureFile.read(text, diagnostics.in(file));
         if (design.isPresent()) {
@@ -103,10 +107,17 @@ public final class SimulateCommand implements Callable<Integer> {
         if (!Files.exists(file)) {
             throw new BadInputException(file + ": there is no such file");
         }
-        // An Excalidraw file includes its images.
-        var limit =
-                new SizeLimit(file.toString().endsWith(".excalidraw") ? 50 : 1, "a design", "Is it the right file?");
-        return TextFileDecoder.decode(InputFile.read(file, limit));
+        return TextFileDecoder.decode(InputFile.read(file, limit()));
+    }
+
+    /// A drawing's file includes its images.
+    private SizeLimit limit() {
+        String name = file.toString().toLowerCase(Locale.ROOT);
+        if (name.matches(".*\\.(drawio|dio|xml|svg)")) {
+            return new SizeLimit(
+                    DrawingReader.DRAWIO_MEGABYTES_MAX, "a draw.io file", "Save the page that you need by itself.");
+        }
+        return new SizeLimit(name.endsWith(".excalidraw") ? 50 : 1, "a design", "Is it the right file?");
     }
 
     /// A drawing has no load and no sizes, so a result would only show our guesses.

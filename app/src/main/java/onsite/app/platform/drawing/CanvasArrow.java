@@ -33,7 +33,8 @@ public record CanvasArrow(
         List<CanvasArrow> arrows = new ArrayList<>();
         for (ClientArrow arrow : ClientArrow.all(text)) {
             List<String> named = arrow.requestTypes(text);
-            List<String> types = named.isEmpty() && entersAnywhere && arrow.startsAtClients() ? List.of("") : named;
+            boolean isTaken = arrow.startsAtClients() ? entersAnywhere : arrow.isDelivery(text);
+            List<String> types = named.isEmpty() && isTaken ? List.of("") : named;
             Optional.ofNullable(parts.get(arrow.part())).ifPresent(part -> arrows.add(atClients(arrow, types, part)));
         }
         for (Shape from : parts.values()) {

@@ -5,8 +5,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import onsite.app.platform.drawing.DesignCanvas.Placed;
+import onsite.app.platform.drawing.LayeredGraphLayout.Direction;
 import onsite.systemdesign.drawing.DiagramLayout.Position;
 import onsite.systemdesign.imports.DrawingImporter;
+import onsite.systemdesign.imports.ImportedDrawing.Flow;
 
 /// Finds room for an imported drawing, to the right of what's on the board. It keeps the drawing's own arrangement,
 /// and only spreads it out if the board's shapes are larger than the original's.
@@ -20,11 +22,11 @@ public final class CanvasInsertion {
     /// The position of every shape.
     ///
     /// @param before the positions of the shapes that were there already
-    /// @param board the board's width and height, for a drawing without positions
-    public static Map<String, Position> of(
-            DrawingImporter.Result imported, Map<String, Position> before, Position board) {
-        DesignCanvas canvas = DesignCanvas.tidied(imported.text(), board);
-        Map<String, Position> given = imported.positions().isEmpty() ? canvas.positions() : imported.positions();
+    public static Map<String, Position> of(DrawingImporter.Result imported, Map<String, Position> before) {
+        Flow flow = imported.flow();
+        boolean isAcross = flow == Flow.RIGHT || flow == Flow.LEFT;
+        DesignCanvas canvas = DesignCanvas.tidied(imported.text(), isAcross ? Direction.RIGHT : Direction.DOWN);
+        Map<String, Position> given = imported.positions().isEmpty() ? mirrored(canvas, flow) : imported.positions();
         Map<String, Position> positions = new LinkedHashMap<>();
         List<CanvasBox> old = new ArrayList<>();
         List<CanvasShape> added = new ArrayList<>();
@@ -43,6 +45,14 @@ public final class CanvasInsertion {
         double dx = old.isEmpty() ? 0 : taken.x() + (taken.width() + drawing.width()) / 2 + DISTANCE - drawing.x();
         double dy = taken.y() - drawing.y();
         boxes.forEach((id, box) -> positions.put(id, new Position((int) (box.x() + dx), (int) (box.y() + dy))));
+        return positions;
+    }
+
+    /// The layout only runs down or to the right.
+    private static Map<String, Position> mirrored(DesignCanvas canvas, Flow flow) {
+        Map<String, Position> positions = new LinkedHashMap<>(canvas.positions());
+        positions.replaceAll(
+                (_, at) -> new Position(flow == Flow.LEFT ? -at.x() : at.x(), flow == Flow.UP ? -at.y() : at.y()));
         return positions;
     }
 

@@ -85,10 +85,14 @@ public record DesignCanvas(
     /// @param board the board's width and height
     public static DesignCanvas tidied(String text, Position board) {
         return Stream.of(Direction.values())
-                .map(direction -> of(DiagramLayout.without(text), "", Map.of(), direction, false))
+                .map(direction -> tidied(text, direction))
                 .min(Comparator.comparingDouble(
                         it -> Math.max((double) it.width / board.x(), (double) it.height / board.y())))
                 .orElseThrow();
+    }
+
+    static DesignCanvas tidied(String text, Direction direction) {
+        return of(DiagramLayout.without(text), "", Map.of(), direction, false);
     }
 
     private static DesignCanvas of(

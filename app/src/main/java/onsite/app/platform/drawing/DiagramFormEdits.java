@@ -202,7 +202,7 @@ public final class DiagramFormEdits {
         return withEntry(DiagramCopier.paste(text, source, idsOfCopies), text);
     }
 
-    /// Adds the Excalidraw or Mermaid text in `drawing`, on a board of `x` by `y` pixels.
+    /// Adds the draw.io, Excalidraw or Mermaid text in `drawing`.
     private Edited importDrawing(String text) {
         ImportedDrawing drawing =
                 DrawingReader.read(Objects.requireNonNullElse(form.context().formParam("drawing"), ""));
@@ -211,7 +211,7 @@ public final class DiagramFormEdits {
             throw new IllegalArgumentException(
                     "This drawing doesn't fit on the board. Copy only the part that you need.");
         }
-        positions.putAll(CanvasInsertion.of(imported, positions, form.boardSize()));
+        positions.putAll(CanvasInsertion.of(imported, positions));
         String notice =
                 URLEncoder.encode(imported.notice(), StandardCharsets.UTF_8).replace("+", "%20");
         form.context().header(NOTICE, notice);

@@ -30,7 +30,9 @@
   </label>
   <button class="without-script">Change</button>
 </form>
-@if(view.isSimulated() && !arrow.startsAtClients())
+@if(view.isSimulated() && arrow.isDelivery(view.text()))
+<p class="hint-line">Each call to ${part} counts as one delivery. The trip to the client's device adds no time.</p>
+@elseif(view.isSimulated() && !arrow.startsAtClients())
 <p class="hint-line">This arrow is part of your design, but it isn't simulated.</p>
 @elseif(view.isSimulated() && types.isEmpty())
 <p class="hint-line">If it's for something else, such as images, leave it: it stays in your design, but isn't simulated.</p>

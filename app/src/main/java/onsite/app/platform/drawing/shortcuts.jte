@@ -50,7 +50,7 @@
       </tr>
       <tr>
         <th scope="row"><kbd>Ctrl</kbd> <kbd>C</kbd>, <kbd>X</kbd>, <kbd>V</kbd> or <kbd>D</kbd></th>
-        <td>Copy, cut, paste or duplicate. You can also paste from Excalidraw or Mermaid</td>
+        <td>Copy, cut, paste or duplicate. You can also paste from draw.io, Excalidraw or Mermaid</td>
       </tr>
       <tr>
         <th scope="row"><kbd>Delete</kbd></th>

@@ -42,7 +42,7 @@
       <button type="button" class="plain square" data-command="expand" aria-label="Fill the window" title="Fill the window (F)">
         ${Icons.of("maximize-2")}
       </button>
-      <button type="button" class="plain square" data-command="open" aria-label="Open a drawing" title="Open an Excalidraw or Mermaid drawing">
+      <button type="button" class="plain square" data-command="open" aria-label="Open a drawing" title="Open a draw.io, Excalidraw or Mermaid drawing">
         ${Icons.of("folder-open")}
       </button>
       <input type="file" id="board-file" aria-label="Drawing to open" hidden>
@@ -59,7 +59,7 @@
   @endif
   <div id="board" tabindex="0" role="group" aria-label="Whiteboard" aria-describedby="board-hint">
     @template.platform.drawing.canvas-svg(canvas = view.canvas(), marker = "board-arrow", address = view.address())
-    <p class="board-empty with-script">Double-click anywhere and type a name, such as Orders API, Postgres or Kafka. Or paste a drawing from Excalidraw or Mermaid.</p>
+    <p class="board-empty with-script">Double-click anywhere and type a name, such as Orders API, Postgres or Kafka. Or paste a drawing from draw.io, Excalidraw or Mermaid.</p>
     <div class="board-notices">
       <p class="notice warn" id="board-notice" role="alert" hidden></p>
       <div id="board-mistakes" role="status">

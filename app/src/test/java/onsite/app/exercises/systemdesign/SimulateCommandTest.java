@@ -179,6 +179,17 @@ class SimulateCommandTest {
     }
 
     @Test
+    void aDrawioFileIsPrintedAsADesign() throws IOException {
+        Ran ran = simulate("""
+                <mxGraphModel><root>
+                <mxCell id="a" value="Dana" vertex="1"/><mxCell id="b" value="Links API" vertex="1"/>
+                <mxCell id="c" edge="1" source="a" target="b"/>
+                </root></mxGraphModel>""");
+        assertThat(ran.out()).contains("entry: Links API");
+        assertThat(ran.err()).startsWith("Is Dana a client?");
+    }
+
+    @Test
     void anotherKindOfDiagramIsNamed() throws IOException {
         Ran ran = simulate("sequenceDiagram\n  A->>B: hi\n");
         assertThat(ran.err()).contains("Onsite can't read a sequence diagram.");

@@ -12,13 +12,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import onsite.simulation.design.ComponentKind;
 import onsite.systemdesign.drawing.DiagramShapeExtractor.Arrow;
+import onsite.systemdesign.drawing.DiagramShapeExtractor.Shape;
 import org.yaml.snakeyaml.DumperOptions.FlowStyle;
 import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
 
-/// An arrow from or to the clients. Only an entry is simulated. The others, such as a push, and all labels are
-/// stored with the [DiagramNotes], which the simulator ignores.
+/// An arrow from or to the clients. An entry is simulated, and a push may be [a part's delivery][#isDelivery].
+/// All arrows but the entries, and all labels, are stored with the [DiagramNotes], which the simulator ignores.
 ///
 /// @param from and `to` are a part's name and [DiagramLayout#CLIENTS], in either order
 /// @param label may be empty
@@ -62,6 +64,25 @@ public record ClientArrow(String from, String to, String label) {
                 .filter(entry -> entry.to().equals(to))
                 .map(entry -> entry.setting("for"))
                 .toList();
+    }
+
+    /// Whether it's a push that the simulation counts as its part's work: each call to that part is one delivery. That
+    /// holds for a part that another one calls, and for a WebSocket gateway that requests enter at.
+    public boolean isDelivery(String text) {
+        if (startsAtClients()) {
+            return false;
+        }
+        List<Shape> simulated = DiagramShapeExtractor.of(text).orElse(List.of()).stream()
+                .filter(Shape::isSimulated)
+                .toList();
+        boolean isCalled = simulated.stream()
+                .flatMap(part -> part.arrows().stream())
+                .anyMatch(call -> call.to().equals(from) && call.isSimulated());
+        boolean isEntry = DiagramShapeExtractor.entries(text).stream()
+                .anyMatch(entry -> entry.to().equals(from));
+        return simulated.stream()
+                .filter(part -> part.name().equals(from))
+                .anyMatch(part -> isCalled || (isEntry && part.type().kind() == ComponentKind.SOCKETS));
     }
 
     /// Such as `Gateway → Clients`.

@@ -50,7 +50,7 @@ public record DrawingAnnotations(String drawing) {
             }
         }
         ClientArrow.all(drawing).stream()
-                .filter(arrow -> arrow.requestTypes(drawing).isEmpty())
+                .filter(arrow -> arrow.requestTypes(drawing).isEmpty() && !arrow.isDelivery(drawing))
                 .filter(arrow -> !(arrow.startsAtClients() && entrances.contains(arrow.to())))
                 .forEach(arrow -> found.add(arrow.ends()));
         return found.isEmpty() ? "" : "Drawn, but not simulated: " + String.join("; ", found) + ".";

@@ -3,7 +3,7 @@ package onsite.systemdesign.imports;
 import java.util.List;
 import onsite.systemdesign.drawing.DiagramLayout.Position;
 
-/// A rectangle in an Excalidraw drawing. A point is one without width and height.
+/// A rectangle in a [FreeformDrawing]. A point is one without width and height.
 record Bounds(double left, double top, double right, double bottom) {
     static Bounds point(double x, double y) {
         return new Bounds(x, y, x, y);

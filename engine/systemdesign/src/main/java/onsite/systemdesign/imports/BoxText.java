@@ -6,13 +6,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import onsite.simulation.design.ComponentKind;
+import onsite.simulation.design.Product;
 import onsite.systemdesign.drawing.DiagramEditor;
 import onsite.systemdesign.drawing.PartType;
+import onsite.systemdesign.imports.ImportedDrawing.Box;
 
 /// The text in a box, split into a name that a part can have, and the rest.
 ///
 /// @param details may be empty
-record BoxText(String name, String details) {
+/// @param icon see [Box]
+record BoxText(String name, String details, boolean isCylinder, String icon) {
     /// Leaves room for the number of a name that's taken.
     private static final int NAME_MAX = DiagramEditor.NAME_MAX - 4;
 
@@ -35,6 +38,20 @@ record BoxText(String name, String details) {
             ComponentKind.STORAGE,
             ComponentKind.INDEX);
 
+    /// An icon without a text is named after what it shows.
+    static BoxText of(Box box) {
+        String icon = box.icon();
+        boolean isUnnamed = box.text().isBlank() && !icon.isEmpty();
+        BoxText words = of(isUnnamed ? nameOf(icon) : box.text());
+        return new BoxText(words.name, words.details, box.isCylinder(), icon);
+    }
+
+    private static String nameOf(String icon) {
+        return Product.of(icon)
+                .map(Product::label)
+                .orElse(icon.substring(0, 1).toUpperCase(Locale.ROOT) + icon.substring(1));
+    }
+
     static BoxText of(String text) {
         List<String> lines = text.lines()
                 .map(line -> line.replaceAll("[\\s\\p{Z}\\p{Cc}\\p{Cs}\\p{Cn}]+", " ")
@@ -44,10 +61,13 @@ record BoxText(String name, String details) {
         int nameLines = nameLines(lines);
         String name = String.join(" ", lines.subList(0, nameLines)).replaceFirst("^[@ ]+", "");
         if (name.length() > NAME_MAX) {
-            return new BoxText(shortened(name), String.join("\n", lines));
+            return new BoxText(shortened(name), String.join("\n", lines), false, "");
         }
         return new BoxText(
-                name.isEmpty() ? "Unnamed" : name, String.join("\n", lines.subList(nameLines, lines.size())));
+                name.isEmpty() ? "Unnamed" : name,
+                String.join("\n", lines.subList(nameLines, lines.size())),
+                false,
+                "");
     }
 
     /// People break a name to fit its box, as in `Load`, `balancer`.
@@ -68,12 +88,66 @@ record BoxText(String name, String details) {
 
     /// Whether it names the clients, wherever it is in the drawing.
     boolean isClient() {
-        return CLIENT.matcher(words(name)).matches();
+        return CLIENT.matcher(words(name)).matches() || (CLIENT.matcher(icon).matches() && !isTechnical());
     }
 
     /// Whether it names the clients if no part calls it.
     boolean mayBeClient() {
-        return POSSIBLE_CLIENT.matcher(words(name)).matches();
+        return POSSIBLE_CLIENT.matcher(words(name)).matches() || (hasClientIcon() && !isTechnical());
+    }
+
+    /// Whether its words or its shape say that it's a part. An app may run on either side.
+    boolean isTechnical() {
+        boolean isApp = words(name).matches("(.* )?app(lication)?s?")
+                && Product.in(name).isEmpty();
+        return isCylinder
+                || (!isApp && writtenType().isPresent())
+                || (!hasClientIcon() && iconType().isPresent());
+    }
+
+    /// Whether it has neither a technical name nor a picture of anything but a client.
+    boolean isPlain() {
+        return !isTechnical() && (icon.isEmpty() || hasClientIcon());
+    }
+
+    private boolean hasClientIcon() {
+        return POSSIBLE_CLIENT.matcher(icon).matches() || CLIENT.matcher(icon).matches();
+    }
+
+    /// Whether anything says what kind of part it is.
+    boolean hasKnownType() {
+        return isCylinder || writtenType().isPresent() || iconType().isPresent();
+    }
+
+    boolean isStore() {
+        return STORES.contains(type().kind());
+    }
+
+    /// Whether it's the kind of part that clients connect to.
+    boolean isFrontDoor() {
+        return switch (type().kind()) {
+            case BALANCER, CDN, SOCKETS -> true;
+            case SERVICE -> words(name).endsWith("gateway");
+            default -> false;
+        };
+    }
+
+    /// As `Sender App` and `Receiver App` do.
+    boolean endsLike(BoxText other) {
+        List<String> own = wordList();
+        List<String> others = other.wordList();
+        return own.size() > 1 && others.size() > 1 && own.getLast().equals(others.getLast());
+    }
+
+    /// Whether its name isn't a word for clients, and is as long as the other's, as with `Alice` and `Bob`.
+    boolean isPlainLike(BoxText other) {
+        return !isClient()
+                && !mayBeClient()
+                && wordList().size() == other.wordList().size();
+    }
+
+    private List<String> wordList() {
+        return List.of(words(name).split(" ", -1));
     }
 
     private static String words(String name) {
@@ -83,8 +157,26 @@ record BoxText(String name, String details) {
                 .strip();
     }
 
+    /// The words decide, and then the shape. An icon of the same kind adds its product.
+    PartType type() {
+        Optional<PartType> shown = iconType();
+        return writtenType()
+                .map(type -> shown.filter(
+                                it -> it.kind() == type.kind() && type.product().isEmpty())
+                        .orElse(type))
+                .or(() -> shown)
+                .orElse(PartType.of(isCylinder ? ComponentKind.DATABASE : ComponentKind.SERVICE));
+    }
+
+    /// Vendors call everything a service, as in `simple queue service`.
+    private Optional<PartType> iconType() {
+        return icon.isEmpty()
+                ? Optional.empty()
+                : PartType.guess(icon.replaceFirst(" services?$", "")).or(() -> PartType.guess(icon));
+    }
+
     /// The name decides. The next line only helps if it's short, like `Postgres`, and not `writes to the cache`.
-    PartType type(boolean isCylinder) {
+    private Optional<PartType> writtenType() {
         Optional<PartType> named = PartType.guess(name).filter(it -> !isCylinder || STORES.contains(it.kind()));
         Optional<PartType> described = details.lines()
                 .findFirst()
@@ -93,11 +185,11 @@ record BoxText(String name, String details) {
                 .filter(it ->
                         isCylinder ? STORES.contains(it.kind()) : it.product().isPresent());
         if (named.isEmpty()) {
-            return described.orElse(PartType.of(isCylinder ? ComponentKind.DATABASE : ComponentKind.SERVICE));
+            return described;
         }
         PartType type = named.get();
         return described
                 .filter(it -> it.kind() == type.kind() && type.product().isEmpty())
-                .orElse(type);
+                .or(() -> named);
     }
 }

@@ -11,17 +11,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import onsite.simulation.design.ComponentKind;
 import onsite.systemdesign.drawing.DiagramLayout;
 import onsite.systemdesign.imports.ImportedDrawing.Box;
 import onsite.systemdesign.imports.ImportedDrawing.Link;
 
-/// Finds the clients among a drawing's boxes, and turns its links into calls.
+/// Turns a drawing's links into calls between its parts and its clients.
 final class CallGraph {
     private static final String CLIENTS = DiagramLayout.CLIENTS;
 
     private final ImportedDrawing drawing;
     private final List<Link> links = new ArrayList<>();
-    private final Set<String> clients = new LinkedHashSet<>();
+    private final Set<String> clients;
     private final List<Link> dropped = new ArrayList<>();
     private final List<Call> calls = new ArrayList<>();
 
@@ -30,11 +32,11 @@ final class CallGraph {
 
     CallGraph(ImportedDrawing drawing) {
         this.drawing = drawing;
-        drawing.links().forEach(this::expand);
-        if (links.size() > 2 * ImportedDrawing.SIZE_MAX) {
+        if (drawing.boxes().size() > ImportedDrawing.SIZE_MAX) {
             throw ImportedDrawing.tooLarge();
         }
-        findClients();
+        drawing.links().forEach(this::expand);
+        clients = ClientFinder.in(drawing, links);
         findCalls();
     }
 
@@ -80,12 +82,16 @@ final class CallGraph {
     /// A link to a group goes to the members where its flow starts, and a link from a group leaves where it ends.
     private void expand(Link link) {
         int before = links.size();
+        List<String> targets = ends(link.to(), false);
         for (String from : ends(link.from(), true)) {
-            for (String to : ends(link.to(), false)) {
+            for (String to : targets) {
                 if (!from.equals(to)) {
                     links.add(new Link(from, to, link.label(), link.isTwoWay()));
                 }
             }
+        }
+        if (links.size() > 2 * ImportedDrawing.SIZE_MAX) {
+            throw ImportedDrawing.tooLarge();
         }
         if (links.size() == before) {
             dropped.add(link);
@@ -109,28 +115,6 @@ final class CallGraph {
         return outer.isEmpty() ? members : outer;
     }
 
-    private void findClients() {
-        List<Box> boxes =
-                drawing.boxes().stream().filter(box -> !box.isCylinder()).toList();
-        boxes.stream().filter(box -> BoxText.of(box.text()).isClient()).forEach(box -> clients.add(box.id()));
-        for (Box box : boxes) {
-            boolean isInClientGroup = drawing.groups().stream()
-                    .anyMatch(group -> group.members().contains(box.id())
-                            && BoxText.of(group.title()).isClient());
-            if ((isInClientGroup || BoxText.of(box.text()).mayBeClient()) && !isCalledByPart(box.id())) {
-                clients.add(box.id());
-            }
-        }
-    }
-
-    /// An arrow back from a part that it calls is only the response.
-    private boolean isCalledByPart(String id) {
-        return links.stream()
-                .filter(link -> link.to().equals(id) && !link.isTwoWay() && !clients.contains(link.from()))
-                .anyMatch(link -> links.stream()
-                        .noneMatch(back -> back.from().equals(id) && back.to().equals(link.from())));
-    }
-
     /// A two-way link is one call with its response. The end that's closer to the clients makes it.
     private void findCalls() {
         List<Link> merged = links.stream()
@@ -139,16 +123,35 @@ final class CallGraph {
         Map<String, Integer> distances = distances(CLIENTS, merged);
         Map<List<String>, Set<String>> labels = new LinkedHashMap<>();
         for (Link link : merged) {
-            boolean isBackward = link.isTwoWay()
-                    && distances.getOrDefault(link.to(), Integer.MAX_VALUE)
-                            < distances.getOrDefault(link.from(), Integer.MAX_VALUE);
+            boolean isBackward = link.isTwoWay() && isBackward(link, distances);
             List<String> ends = isBackward ? List.of(link.to(), link.from()) : List.of(link.from(), link.to());
             Set<String> words = labels.computeIfAbsent(ends, _ -> new LinkedHashSet<>());
             if (!link.label().isBlank()) {
                 words.add(link.label().replaceAll("\\s+", " ").strip());
             }
+            if (link.isTwoWay() && ends.getFirst().equals(CLIENTS) && pushes(ends.getLast(), merged)) {
+                labels.computeIfAbsent(ends.reversed(), _ -> new LinkedHashSet<>());
+            }
         }
         labels.forEach((ends, words) -> calls.add(new Call(ends.getFirst(), ends.getLast(), String.join("; ", words))));
+    }
+
+    /// If both ends are as far from the clients, a store is the one that's called.
+    private boolean isBackward(Link link, Map<String, Integer> distances) {
+        int from = distances.getOrDefault(link.from(), Integer.MAX_VALUE);
+        int to = distances.getOrDefault(link.to(), Integer.MAX_VALUE);
+        return to == from ? is(link.from(), BoxText::isStore) && !is(link.to(), BoxText::isStore) : to < from;
+    }
+
+    private boolean is(String id, Predicate<BoxText> test) {
+        return drawing.boxes().stream().anyMatch(box -> box.id().equals(id) && test.test(BoxText.of(box)));
+    }
+
+    /// A gateway passes on to the clients what other parts send it.
+    private boolean pushes(String id, List<Link> merged) {
+        return is(id, box -> box.type().kind() == ComponentKind.SOCKETS)
+                && merged.stream()
+                        .anyMatch(link -> link.to().equals(id) && !link.from().equals(CLIENTS));
     }
 
     private String end(String id) {
@@ -156,7 +159,7 @@ final class CallGraph {
     }
 
     /// A breadth-first search.
-    private static Map<String, Integer> distances(String start, List<Link> links) {
+    static Map<String, Integer> distances(String start, List<Link> links) {
         Map<String, Integer> distances = new HashMap<>(Map.of(start, 0));
         Deque<String> queue = new ArrayDeque<>(List.of(start));
         while (!queue.isEmpty()) {

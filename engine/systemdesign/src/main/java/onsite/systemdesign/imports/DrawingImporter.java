@@ -16,12 +16,16 @@ import onsite.systemdesign.drawing.DiagramShapeExtractor;
 import onsite.systemdesign.drawing.PartSettings;
 import onsite.systemdesign.imports.CallGraph.Call;
 import onsite.systemdesign.imports.ImportedDrawing.Box;
+import onsite.systemdesign.imports.ImportedDrawing.Flow;
 import onsite.systemdesign.imports.ImportedDrawing.Group;
 
 /// Adds a drawing to a design, and keeps what's already there. It writes names, kinds, arrows and words. It leaves
 /// every decision open that the drawing doesn't state, such as whether a caller waits.
 public final class DrawingImporter {
     private static final String CLIENTS = DiagramLayout.CLIENTS;
+
+    /// Each edit reads the whole design again.
+    private static final int TEXT_MAX = 100_000;
 
     private final ImportedDrawing drawing;
     private final CallGraph graph;
@@ -35,8 +39,9 @@ public final class DrawingImporter {
     /// @param text the design, without positions
     /// @param added the ids of the new shapes, including the clients if the design had no parts
     /// @param positions where the drawing had them; may lack some or all
+    /// @param flow how to lay it out if it has no positions
     /// @param notice what was left out or assumed; may be empty
-    public record Result(String text, List<String> added, Map<String, Position> positions, String notice) {
+    public record Result(String text, List<String> added, Map<String, Position> positions, Flow flow, String notice) {
         public Result {
             added = List.copyOf(added);
             positions = Map.copyOf(positions);
@@ -58,6 +63,9 @@ public final class DrawingImporter {
         if (drawing.boxes().size()
                         + importer.graph.calls().size()
                         + drawing.notes().size()
+                        + drawing.groups().stream()
+                                .filter(group -> !group.title().isEmpty())
+                                .count()
                 > ImportedDrawing.SIZE_MAX) {
             throw ImportedDrawing.tooLarge();
         }
@@ -70,9 +78,11 @@ public final class DrawingImporter {
         skipped.addAll(ImportedDrawing.counted(
                 graph.dropped().size(), "an arrow that ends where it starts", "arrows that end where they start"));
         if (!skipped.isEmpty()) {
-            remarks.add("Onsite couldn't read " + listed(skipped) + ".");
+            remarks.add("Onsite couldn't read " + Phrases.listed(skipped) + ".");
         }
+        remarks.addAll(drawing.remarks());
         graph.parts().forEach(this::addPart);
+        askAboutGuesses();
         if (isFirst) {
             graph.entry().ifPresent(this::enterAt);
         }
@@ -82,18 +92,44 @@ public final class DrawingImporter {
             remarks.addFirst("This drawing has no parts or notes.");
             throw new IllegalArgumentException(String.join(" ", remarks));
         }
-        return new Result(text, added, positions, String.join(" ", remarks));
+        return new Result(text, added, positions, drawing.flow(), String.join(" ", remarks));
+    }
+
+    private void askAboutGuesses() {
+        List<String> clients = graph.clients().stream()
+                .map(BoxText::of)
+                .filter(box -> !box.isClient())
+                .map(BoxText::name)
+                .distinct()
+                .toList();
+        ask(
+                clients,
+                "Is %s a client? Onsite assumed so. If not, add it as a part.",
+                "Are %s clients? Onsite assumed so. If one isn't, add it as a part.");
+        List<String> services = graph.parts().stream()
+                .filter(box -> !BoxText.of(box).hasKnownType())
+                .map(box -> name(box.id()))
+                .toList();
+        ask(
+                services,
+                "Is %s a service? Onsite assumed so. If not, change its kind.",
+                "Are %s services? Onsite assumed so. If one isn't, change its kind.");
+    }
+
+    private void ask(List<String> subjects, String aboutOne, String aboutMany) {
+        if (!subjects.isEmpty()) {
+            remarks.add((subjects.size() == 1 ? aboutOne : aboutMany).replace("%s", Phrases.names(subjects)));
+        }
     }
 
     private void addPart(Box box) {
-        BoxText words = BoxText.of(box.text());
+        BoxText words = BoxText.of(box);
         List<String> taken = DiagramShapeExtractor.names(text);
         String name = words.name();
         for (int number = 2; taken.contains(name); number++) {
             name = words.name() + " " + number;
         }
-        text = DiagramEditor.add(text, name, words.type(box.isCylinder()), isSketch)
-                .text();
+        text = DiagramEditor.add(text, name, words.type(), isSketch).text();
         if (!words.details().isEmpty()) {
             text = new PartSettings(isSketch).set(text, name, "note", words.details());
         }
@@ -131,9 +167,13 @@ public final class DrawingImporter {
     private void addNotes() {
         drawing.notes().forEach(note -> addNote(note.text(), note.at()));
         List<Box> clients = graph.clients();
-        List<String> words =
-                clients.stream().map(box -> oneLine(box.text())).distinct().toList();
-        boolean isJustClients = words.size() == 1 && words.getFirst().matches("\\S+");
+        List<String> words = clients.stream()
+                .map(box -> box.text().isBlank() ? BoxText.of(box).name() : oneLine(box.text()))
+                .distinct()
+                .toList();
+        boolean isJustClients = words.size() == 1
+                && words.getFirst().matches("\\S+")
+                && BoxText.of(words.getFirst()).isClient();
         if (!words.isEmpty() && !isJustClients) {
             addNote("Clients: " + String.join(", ", words), Optional.empty());
         }
@@ -144,7 +184,7 @@ public final class DrawingImporter {
                     .toList();
             if (!group.title().isEmpty() && !members.isEmpty()) {
                 addNote(oneLine(group.title()) + ": " + String.join(", ", members), group.at());
-            } else if (group.members().isEmpty()) {
+            } else if (group.members().isEmpty() || !BoxText.of(group.title()).isClient()) {
                 addNote(group.title(), group.at());
             }
         }
@@ -165,6 +205,10 @@ public final class DrawingImporter {
     }
 
     private void place(String id, Optional<Position> at) {
+        if (text.length() > TEXT_MAX) {
+            throw new IllegalArgumentException(
+                    "This drawing has too much text: the limit is 100,000 characters. Copy only the part that you need.");
+        }
         added.add(id);
         at.ifPresent(position -> positions.put(id, position));
     }
@@ -175,12 +219,5 @@ public final class DrawingImporter {
 
     private static String oneLine(String text) {
         return text.replaceAll("\\s+", " ").strip();
-    }
-
-    private static String listed(List<String> phrases) {
-        int last = phrases.size() - 1;
-        return last == 0
-                ? phrases.getFirst()
-                : String.join(", ", phrases.subList(0, last)) + " and " + phrases.getLast();
     }
 }

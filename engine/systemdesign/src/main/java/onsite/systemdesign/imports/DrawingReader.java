@@ -8,7 +8,10 @@ import java.util.regex.Pattern;
 
 /// Recognizes the format of a drawing by its content, and parses it.
 public final class DrawingReader {
-    private static final String SUPPORTED = "Use an Excalidraw drawing or a Mermaid flowchart.";
+    /// The limit on a draw.io file.
+    public static final int DRAWIO_MEGABYTES_MAX = DrawioFile.BYTES_MAX / 1_000_000;
+
+    private static final String SUPPORTED = "Use a draw.io or Excalidraw drawing, or a Mermaid flowchart.";
     private static final Pattern FENCE = Pattern.compile("\\s*(?:```|~~~).*");
     private static final Pattern FLOWCHART =
             Pattern.compile("(?:flowchart(?:-elk)?|graph)(?:[ \\t]+(?:TD|TB|BT|LR|RL))?[ \\t]*(?:[;\\n]|%%|$)");
@@ -25,12 +28,13 @@ public final class DrawingReader {
             new OtherFormat(
                     "this kind of Mermaid diagram",
                     "(?:architecture-beta|block-beta|gantt|gitGraph|journey|mindmap|pie|timeline)\\s"),
-            new OtherFormat("a draw.io diagram", "(?:<\\?xml[^>]*>\\s*)?(?:<|%3C)(?:mxfile|mxGraphModel)"),
             new OtherFormat("a PlantUML diagram", "@startuml"),
             new OtherFormat("a Graphviz graph", "(?:strict )?(?:di)?graph\\b[^\\n{]{0,80}\\{"),
             new OtherFormat("an Excalidraw library", "\\{\\s*\"type\"\\s*:\\s*\"excalidrawlib\""),
             new OtherFormat("a compressed Obsidian drawing", "N4KAk"),
-            new OtherFormat("an image", "(?:<\\?xml[^>]*>\\s*)?(?:<!DOCTYPE )?<?svg\\s|.PNG|GIF8|.{6}(?:JFIF|Exif)"));
+            new OtherFormat(
+                    "an image",
+                    "(?:<\\?xml[^>]*>\\s*)?(?:<!--[^>]*>\\s*)?(?:<!DOCTYPE )?<?svg\\s|.PNG|GIF8|.{6}(?:JFIF|Exif)"));
 
     private record OtherFormat(String name, Pattern start) {
         OtherFormat(String name, String start) {
@@ -44,6 +48,11 @@ public final class DrawingReader {
     public static boolean isDrawing(String text) {
         return candidates(text).stream()
                 .anyMatch(each -> isSupported(each) || otherFormat(each).isPresent());
+    }
+
+    /// Whether the whole text is a draw.io file, and so can't be a design in YAML.
+    public static boolean isDrawio(String text) {
+        return DrawioFile.matches(text);
     }
 
     /// Reads the text, or the first supported drawing in its Markdown fences.
@@ -61,16 +70,23 @@ public final class DrawingReader {
                             ? "Onsite found no drawing in this text. " + SUPPORTED
                             : "Onsite can't read " + others.getFirst() + ". " + SUPPORTED);
         }
-        String first = supported.getFirst();
-        ImportedDrawing drawing = isExcalidraw(first) ? ExcalidrawParser.parse(first) : MermaidParser.parse(first);
-        List<String> skipped = new ArrayList<>(drawing.skipped());
-        skipped.addAll(ImportedDrawing.counted(supported.size() - 1, "a second drawing", "more drawings"));
-        skipped.addAll(others.stream().distinct().toList());
-        return new ImportedDrawing(drawing.boxes(), drawing.groups(), drawing.links(), drawing.notes(), skipped);
+        return parse(supported.getFirst())
+                .withSkipped(ImportedDrawing.counted(supported.size() - 1, "a second drawing", "more drawings"))
+                .withSkipped(others.stream().distinct().toList());
+    }
+
+    private static ImportedDrawing parse(String text) {
+        if (isDrawio(text)) {
+            return DrawioParser.parse(text);
+        }
+        return isExcalidraw(text) ? ExcalidrawParser.parse(text) : MermaidParser.parse(text);
     }
 
     /// The text, or else its pieces between fences. A paste may have only one of a block's two fences.
     private static List<String> candidates(String text) {
+        if (isDrawio(text)) {
+            return List.of(text);
+        }
         List<String> pieces = new ArrayList<>();
         var piece = new StringBuilder();
         for (String line : text.replace("\ufeff", "").lines().toList()) {
@@ -96,7 +112,8 @@ public final class DrawingReader {
     }
 
     private static boolean isSupported(String text) {
-        return isExcalidraw(text)
+        return isDrawio(text)
+                || isExcalidraw(text)
                 || FLOWCHART.matcher(text).lookingAt()
                 || INLINE_FLOWCHART.matcher(text).lookingAt();
     }
@@ -106,6 +123,9 @@ public final class DrawingReader {
     }
 
     private static Optional<String> otherFormat(String text) {
+        if (isDrawio(text)) {
+            return Optional.empty();
+        }
         return OTHERS.stream()
                 .filter(format -> format.start().matcher(text).lookingAt())
                 .map(OtherFormat::name)

@@ -2,13 +2,22 @@ package onsite.systemdesign.imports;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import onsite.systemdesign.drawing.DiagramLayout.Position;
 
 /// A drawing from another tool, as it was drawn.
 ///
 /// @param skipped what couldn't be read, as phrases such as `2 images`
+/// @param remarks sentences about what was assumed
+/// @param flow only counts if the boxes have no positions
 public record ImportedDrawing(
-        List<Box> boxes, List<Group> groups, List<Link> links, List<Note> notes, List<String> skipped) {
+        List<Box> boxes,
+        List<Group> groups,
+        List<Link> links,
+        List<Note> notes,
+        List<String> skipped,
+        List<String> remarks,
+        Flow flow) {
     /// The limit on boxes plus arrows plus notes, which is also the whiteboard's.
     static final int SIZE_MAX = 300;
 
@@ -18,10 +27,24 @@ public record ImportedDrawing(
         links = List.copyOf(links);
         notes = List.copyOf(notes);
         skipped = List.copyOf(skipped);
+        remarks = List.copyOf(remarks);
+    }
+
+    /// The way that the arrows run.
+    public enum Flow {
+        DOWN,
+        UP,
+        RIGHT,
+        LEFT
     }
 
     /// @param text may be empty, or have several lines
-    public record Box(String id, String text, boolean isCylinder, Optional<Position> at) {}
+    /// @param icon what its picture shows, such as `load balancer`; may be empty
+    public record Box(String id, String text, boolean isCylinder, String icon, Optional<Position> at) {
+        public Box(String id, String text, boolean isCylinder, Optional<Position> at) {
+            this(id, text, isCylinder, "", at);
+        }
+    }
 
     /// A subgraph, a frame, or a shape around boxes.
     ///
@@ -38,6 +61,16 @@ public record ImportedDrawing(
     public record Link(String from, String to, String label, boolean isTwoWay) {}
 
     public record Note(String text, Optional<Position> at) {}
+
+    ImportedDrawing withSkipped(List<String> more) {
+        List<String> all = Stream.concat(skipped.stream(), more.stream()).toList();
+        return new ImportedDrawing(boxes, groups, links, notes, all, remarks, flow);
+    }
+
+    ImportedDrawing withRemark(String remark) {
+        List<String> all = Stream.concat(remarks.stream(), Stream.of(remark)).toList();
+        return new ImportedDrawing(boxes, groups, links, notes, skipped, all, flow);
+    }
 
     static IllegalArgumentException tooLarge() {
         return new IllegalArgumentException("This drawing is too large: the limit is " + SIZE_MAX

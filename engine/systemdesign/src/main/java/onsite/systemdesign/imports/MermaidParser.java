@@ -13,6 +13,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import onsite.systemdesign.imports.ImportedDrawing.Box;
+import onsite.systemdesign.imports.ImportedDrawing.Flow;
 import onsite.systemdesign.imports.ImportedDrawing.Group;
 import onsite.systemdesign.imports.ImportedDrawing.Link;
 import onsite.systemdesign.imports.ImportedDrawing.Note;
@@ -21,7 +22,7 @@ import onsite.systemdesign.imports.ImportedDrawing.Note;
 /// styles. A line that it can't read becomes a note, and the rest still counts.
 final class MermaidParser {
     private static final int LENGTH_MAX = 100_000;
-    private static final Pattern HEADER = Pattern.compile("[\\w-]+(?:[ \\t]+(?:TD|TB|BT|LR|RL))?");
+    private static final Pattern HEADER = Pattern.compile("[\\w-]+(?:[ \\t]+(TD|TB|BT|LR|RL))?");
     private static final Pattern BLANK = Pattern.compile("[\\s\\h;]*+");
     private static final Pattern SPACE = Pattern.compile("\\h*+");
     private static final Pattern LINE = Pattern.compile("[^\\n]*+");
@@ -95,13 +96,18 @@ final class MermaidParser {
             throw ImportedDrawing.tooLarge();
         }
         var parser = new MermaidParser(text);
-        parser.take(HEADER);
+        Flow flow = switch (parser.take(HEADER).map(header -> header.group(1)).orElse("")) {
+            case "LR" -> Flow.RIGHT;
+            case "RL" -> Flow.LEFT;
+            case "BT" -> Flow.UP;
+            default -> Flow.DOWN;
+        };
         parser.take(BLANK);
         while (parser.at < text.length()) {
             parser.statement();
             parser.take(BLANK);
         }
-        return parser.drawing();
+        return parser.drawing(flow);
     }
 
     private void statement() {
@@ -209,13 +215,17 @@ final class MermaidParser {
         Optional<MatchResult> link = take(LINK);
         if (link.isEmpty()) {
             return take(LINK_AROUND_LABEL)
-                    .map(it -> new Connector(
-                            MermaidLabel.plain(it.group(2)), !it.group(1).isEmpty(), true));
+                    .map(it -> new Connector(MermaidLabel.plain(it.group(2)), isTwoWay(it), true));
         }
         String label =
                 take(PIPED_LABEL).map(it -> MermaidLabel.plain(it.group(1))).orElse("");
-        return link.map(
-                it -> new Connector(label, !it.group(1).isEmpty(), !it.group().contains("~")));
+        return link.map(it -> new Connector(label, isTwoWay(it), !it.group().contains("~")));
+    }
+
+    /// A dot or a cross at the tail of an arrow isn't a second head.
+    private static boolean isTwoWay(MatchResult link) {
+        return link.group(1).equals("<")
+                || (!link.group(1).isEmpty() && !link.group().endsWith(">"));
     }
 
     /// Skips spaces, and consumes the pattern if it comes next.
@@ -241,7 +251,7 @@ final class MermaidParser {
         }
     }
 
-    private ImportedDrawing drawing() {
+    private ImportedDrawing drawing(Flow flow) {
         List<String> subgraphIds = subgraphs.stream().map(Subgraph::id).toList();
         List<Group> groups = new ArrayList<>();
         for (Subgraph each : subgraphs) {
@@ -261,6 +271,6 @@ final class MermaidParser {
                 unread.isEmpty() ? List.of() : List.of(new Note(String.join("\n", unread), Optional.empty()));
         List<String> skipped = ImportedDrawing.counted(
                 unread.size(), "a line that's now on a sticky note", "lines that are now on a sticky note");
-        return new ImportedDrawing(named, groups, links, notes, skipped);
+        return new ImportedDrawing(named, groups, links, notes, skipped, List.of(), flow);
     }
 }

@@ -79,6 +79,43 @@ final class DrawingImporterTest {
         assertThat(DiagramNotes.of(design).values()).containsExactly("Clients: Mobile app, Rider");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "S[Seller App] --> LB --> API --> DB; API --> B[Courier App], Seller App and Courier App",
+        "Maria --> LB --> API --> DB; API --> Chen, Maria and Chen",
+        "Maria --> LB --> API --> WS --> Maria; WS --> P[Her phone], Maria and Her phone",
+        "Kiosk <--> LB --> API -->|push| T[Store tablet app], Kiosk and Store tablet app"
+    })
+    void whoeverOnlyStartsRequestsOrReceivesPushesIsAClientAndIsAskedAbout(String body, String clients) {
+        DrawingImporter.Result imported = imported(body);
+        assertThat(ClientArrow.defaultEntry(imported.text())).contains("LB");
+        assertThat(imported.notice()).startsWith("Are " + clients + " clients? Onsite assumed so.");
+    }
+
+    @Test
+    void aPlainNameIsAPartIfItUsesAStoreOrServesAnotherPart() {
+        DrawingImporter.Result imported =
+                imported("User --> LB --> Orders --> Pricing; Billing --> DB; Orders <--> Fraud; Cron --> Orders");
+        assertThat(DiagramShapeExtractor.names(imported.text()))
+                .containsExactly("LB", "Orders", "Pricing", "Billing", "DB", "Fraud", "Cron");
+        assertThat(imported.notice()).startsWith("Are Orders, Pricing, Billing and Fraud services?");
+    }
+
+    @Test
+    void aTwoWayArrowAtAGatewayThatOthersCallIsAlsoAPush() {
+        String design = imported("User --> API --> WS; User <--> WS").text();
+        assertThat(ClientArrow.all(design))
+                .filteredOn(arrow -> arrow.isDelivery(design))
+                .map(ClientArrow::from)
+                .containsExactly("WS");
+    }
+
+    @Test
+    void aDotAtTheTailIsNotASecondHead() {
+        assertThat(calls(imported("User --> API --> DB; Worker o--> DB").text()))
+                .containsExactly("API>DB", "Worker>DB");
+    }
+
     @Test
     void withoutClientsItSaysWhereRequestsStart() {
         assertThat(imported("DB\nAPI --> DB").notice())
@@ -88,6 +125,11 @@ final class DrawingImporterTest {
     @Test
     void aTwoWayArrowIsOneCallAwayFromTheClients() {
         assertThat(calls(imported("DB <--> API\nAPI <--> User").text())).containsExactly("API>DB");
+    }
+
+    @Test
+    void withoutClientsATwoWayArrowCallsTheStore() {
+        assertThat(calls(imported("DB <--> API").text())).containsExactly("API>DB");
     }
 
     @Test
@@ -111,8 +153,8 @@ final class DrawingImporterTest {
     @ParameterizedTest
     @CsvSource({
         "sequenceDiagram A->>B: hi, can't read a sequence diagram",
-        "<mxfile host='x'>, can't read a draw.io diagram",
-        "%3CmxGraphModel%3E, can't read a draw.io diagram",
+        "<mxfile host='x'>, is incomplete or damaged",
+        "%3CmxGraphModel%3E, is incomplete or damaged",
         "<svg width='1'>, can't read an image",
         "graph G { a -- b }, can't read a Graphviz graph",
         "Hello, found no drawing",

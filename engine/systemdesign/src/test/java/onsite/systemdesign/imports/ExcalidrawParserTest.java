@@ -79,6 +79,33 @@ final class ExcalidrawParserTest {
     }
 
     @Test
+    void onlyATipThatPointsIsAHead() {
+        for (String mark : List.of("dot", "circle_outline", "bar", "diamond", "crowfoot_many")) {
+            String tips = ",'startArrowhead':'" + mark + "','endArrowhead':'triangle'";
+            assertThat(read(box("Job", 0, 0), box("DB", 300, 0), arrow("a", 120, 30, 300, 30, tips))
+                            .links())
+                    .containsExactly(new Link("Job", "DB", "", false));
+        }
+    }
+
+    @Test
+    void anArrowThatStopsShortReachesTheBoxItPointsAtAndNeverItsLabel() {
+        String arrow = arrow("a", 120, 30, 320, 30, "");
+        String label = text("write row", 255, 5, "");
+        ImportedDrawing near = read(box("API", 0, 0), box("DB", 400, 0), arrow, label);
+        assertThat(near.links()).containsExactly(new Link("API", "DB", "write row", false));
+        assertThat(near.remarks()).containsExactly("Should the loose arrow near DB reach it? Onsite assumed so.");
+
+        ImportedDrawing far = read(box("API", 0, 0), box("DB", 900, 0), arrow, label);
+        assertThat(far.boxes()).map(Box::text).containsExactly("API", "DB");
+        assertThat(far.skipped()).containsExactly("an arrow that doesn't connect two boxes");
+
+        assertThat(read(box("API", 0, 0), arrow, text("Kafka", 330, 20, "")).boxes())
+                .map(Box::text)
+                .containsExactly("API", "Kafka");
+    }
+
+    @Test
     void aGroupedIconIsOneBoxAndMayBeACylinder() {
         String group = ",'groupIds':['icon']";
         ImportedDrawing drawing = read(

@@ -9,46 +9,50 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 
-/// Sorts the shapes and texts of an Excalidraw drawing into figures, by their bindings, groups and distances.
-final class ExcalidrawFigures {
+/// Sorts the shapes and texts of a [FreeformDrawing] into figures, by their bindings, groups and distances.
+final class Figures {
     /// In pixels: how far a caption may be from its icon, and an arrow's loose end from its box.
     private static final int REACH = 45;
+
+    /// In pixels: how far an arrow may stop before the box that it points at.
+    private static final int AIM = 120;
 
     /// A longer text is a note, and never a caption or a box.
     private static final int CAPTION_MAX = 60;
 
-    private final List<ExcalidrawFigure> figures = new ArrayList<>();
-    private final List<ExcalidrawElement> loose = new ArrayList<>();
+    private final List<Figure> figures = new ArrayList<>();
+    private final List<Element> loose = new ArrayList<>();
 
     /// @param elements without arrows and their labels
-    ExcalidrawFigures(List<ExcalidrawElement> elements) {
+    Figures(List<Element> elements) {
         findShapes(elements);
         placeBoundTexts();
         placeLooseTexts();
         absorbDecorations();
     }
 
-    List<ExcalidrawFigure> all() {
+    List<Figure> all() {
         return List.copyOf(figures);
     }
 
     /// The texts and strokes that belong to no figure.
-    List<ExcalidrawElement> loose() {
+    List<Element> loose() {
         return List.copyOf(loose);
     }
 
-    /// The figures with text inside this one.
-    List<ExcalidrawFigure> inside(ExcalidrawFigure outer) {
+    /// The figures with content inside this one.
+    List<Figure> inside(Figure outer) {
         return figures.stream()
-                .filter(each -> outer.bounds().surrounds(each.bounds()) && each.hasText())
+                .filter(each -> outer.bounds().surrounds(each.bounds()) && each.hasContent())
                 .toList();
     }
 
-    boolean isContainer(ExcalidrawFigure figure) {
-        return figure.isFrame() || !inside(figure).isEmpty();
+    boolean isContainer(Figure figure) {
+        return figure.isFrame()
+                || figures.stream().anyMatch(each -> figure.bounds().surrounds(each.bounds()) && each.hasContent());
     }
 
-    void merge(ExcalidrawFigure into, ExcalidrawFigure other) {
+    void merge(Figure into, Figure other) {
         into.absorb(other);
         figures.remove(other);
     }
@@ -56,11 +60,12 @@ final class ExcalidrawFigures {
     /// The figure at one end of an arrow. A loose text that the arrow points at becomes one.
     ///
     /// @param boundTo an element's id; may be empty
-    Optional<ExcalidrawFigure> at(Bounds point, String boundTo) {
+    Optional<Figure> at(Bounds point, String boundTo) {
         return figures.stream()
                 .filter(each -> each.has(boundTo))
                 .findFirst()
                 .or(() -> nearest(figures, each -> each.bounds().distanceTo(point), each -> !isContainer(each))
+                        .map(box -> containerAt(point, box).orElse(box))
                         .filter(_ -> loose.stream().noneMatch(text -> text.id().equals(boundTo))))
                 .or(() -> loose.stream()
                         .filter(each -> each.id().equals(boundTo))
@@ -69,35 +74,56 @@ final class ExcalidrawFigures {
                 .or(() -> nearest(figures, each -> each.bounds().distanceFromOutline(point), _ -> true));
     }
 
-    /// The short loose text at a point, as a new figure.
-    Optional<ExcalidrawFigure> textAt(Bounds point) {
-        return nearest(loose, each -> 2 * each.bounds().distanceTo(point), ExcalidrawFigures::isCaption)
+    /// An arrow that stops at the outline around a box means everything in there.
+    private Optional<Figure> containerAt(Bounds point, Figure box) {
+        return nearest(
+                figures,
+                each -> each.bounds().distanceFromOutline(point),
+                each -> each.bounds().surrounds(box.bounds())
+                        && isContainer(each)
+                        && 2 * each.bounds().distanceFromOutline(point)
+                                < box.bounds().distanceTo(point));
+    }
+
+    /// The box that an arrow points at, but stops short of.
+    Optional<Figure> aimedAt(Ray ray) {
+        return figures.stream()
+                .filter(each -> ray.hits(each.bounds(), AIM) && each.hasContent() && !isContainer(each))
+                .min(Comparator.comparingDouble(each -> each.bounds().distanceTo(ray.origin())));
+    }
+
+    /// The short loose text that an arrow points at, as a new figure. A text beside the arrow is its label instead.
+    Optional<Figure> textAt(Ray ray) {
+        return nearest(
+                        loose,
+                        each -> 2 * each.bounds().distanceTo(ray.origin()),
+                        each -> isCaption(each) && ray.hasAhead(each.bounds()))
                 .map(this::promote);
     }
 
     /// A shape with arrows needs a name, so a text beside it will do.
-    void nameIfBlank(ExcalidrawFigure figure) {
+    void nameIfBlank(Figure figure) {
         if (!figure.hasText() && !isContainer(figure)) {
-            nearest(loose, each -> figure.bounds().distanceTo(each.bounds()), ExcalidrawFigures::isCaption)
+            nearest(loose, each -> figure.bounds().distanceTo(each.bounds()), Figures::isCaption)
                     .ifPresent(caption -> label(figure, caption));
         }
     }
 
-    private ExcalidrawFigure promote(ExcalidrawElement text) {
-        var figure = new ExcalidrawFigure(List.of(text));
+    private Figure promote(Element text) {
+        var figure = new Figure(List.of(text));
         loose.remove(text);
         figures.add(figure);
         return figure;
     }
 
     /// An icon is the outermost group with at most one text. A group with more is several things that move together.
-    private void findShapes(List<ExcalidrawElement> elements) {
+    private void findShapes(List<Element> elements) {
         Map<String, Integer> texts = new LinkedHashMap<>();
         elements.stream()
                 .filter(each -> !each.text().isEmpty())
                 .forEach(text -> text.groups().forEach(group -> texts.merge(group, 1, Integer::sum)));
-        Map<String, List<ExcalidrawElement>> icons = new LinkedHashMap<>();
-        for (ExcalidrawElement each : elements) {
+        Map<String, List<Element>> icons = new LinkedHashMap<>();
+        for (Element each : elements) {
             String icon = each.groups().stream()
                     .filter(group -> texts.getOrDefault(group, 0) <= 1)
                     .findFirst()
@@ -105,9 +131,9 @@ final class ExcalidrawFigures {
                     .orElse(each.id());
             icons.computeIfAbsent(icon, _ -> new ArrayList<>()).add(each);
         }
-        for (List<ExcalidrawElement> icon : icons.values()) {
+        for (List<Element> icon : icons.values()) {
             if (icon.size() > 1 || icon.getFirst().isShape() || icon.getFirst().isFrame()) {
-                figures.add(new ExcalidrawFigure(icon));
+                figures.add(new Figure(icon));
             } else {
                 loose.addAll(icon);
             }
@@ -115,7 +141,7 @@ final class ExcalidrawFigures {
     }
 
     private void placeBoundTexts() {
-        for (ExcalidrawElement text : loose()) {
+        for (Element text : loose()) {
             figures.stream()
                     .filter(each -> each.has(text.container()))
                     .findFirst()
@@ -125,12 +151,12 @@ final class ExcalidrawFigures {
 
     private void placeLooseTexts() {
         // Small shapes get their texts first, which shows whether a large one is a container.
-        List<ExcalidrawFigure> bySize = figures.stream()
+        List<Figure> bySize = figures.stream()
                 .sorted(Comparator.comparingDouble(each -> each.bounds().area()))
                 .toList();
-        for (ExcalidrawFigure figure : bySize) {
+        for (Figure figure : bySize) {
             Bounds bounds = figure.bounds();
-            List<ExcalidrawElement> within = loose.stream()
+            List<Element> within = loose.stream()
                     .filter(each ->
                             each.is("text") && bounds.distanceTo(each.bounds().center()) == 0)
                     .sorted(Comparator.comparingDouble(each -> each.bounds().top()))
@@ -143,7 +169,7 @@ final class ExcalidrawFigures {
                         .findFirst()
                         .ifPresent(title -> label(figure, title));
             }
-            if (!figure.hasText() && !isDecoration(figure)) {
+            if (!figure.hasText() && (figure.hasContent() || !isDecoration(figure))) {
                 nearest(loose, each -> bounds.distanceTo(each.bounds()), each -> isCaptionOf(figure, each))
                         .ifPresent(caption -> label(figure, caption));
             }
@@ -151,7 +177,7 @@ final class ExcalidrawFigures {
     }
 
     /// A caption is above or below its icon, and not written in another shape.
-    private boolean isCaptionOf(ExcalidrawFigure figure, ExcalidrawElement text) {
+    private boolean isCaptionOf(Figure figure, Element text) {
         Bounds words = text.bounds();
         return isCaption(text)
                 && words.left() < figure.bounds().right()
@@ -161,11 +187,11 @@ final class ExcalidrawFigures {
                                 && !other.bounds().surrounds(figure.bounds()));
     }
 
-    private boolean isDecoration(ExcalidrawFigure figure) {
+    private boolean isDecoration(Figure figure) {
         return decorated(figure).isPresent();
     }
 
-    private Optional<ExcalidrawFigure> decorated(ExcalidrawFigure blank) {
+    private Optional<Figure> decorated(Figure blank) {
         return figures.stream()
                 .filter(each -> each.bounds().distanceTo(blank.bounds()) == 0 && each.hasText() && !isContainer(each))
                 .findFirst();
@@ -173,19 +199,19 @@ final class ExcalidrawFigures {
 
     /// A blank shape that overlaps a box belongs to it, like a stack of copies, or a cylinder's lid.
     private void absorbDecorations() {
-        for (ExcalidrawFigure blank : all()) {
-            if (!blank.hasText() && !isContainer(blank)) {
+        for (Figure blank : all()) {
+            if (!blank.hasContent() && !isContainer(blank)) {
                 decorated(blank).ifPresent(box -> merge(box, blank));
             }
         }
     }
 
-    private void label(ExcalidrawFigure figure, ExcalidrawElement text) {
+    private void label(Figure figure, Element text) {
         figure.label(text);
         loose.remove(text);
     }
 
-    static boolean isCaption(ExcalidrawElement element) {
+    static boolean isCaption(Element element) {
         return element.is("text")
                 && element.text().length() <= CAPTION_MAX
                 && element.text().codePoints().anyMatch(Character::isLetter);

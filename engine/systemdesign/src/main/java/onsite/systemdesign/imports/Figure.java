@@ -7,14 +7,14 @@ import java.util.stream.Collectors;
 
 /// The elements that people see as one thing: a shape or a grouped icon, with its text. It grows as the parser finds
 /// more of them.
-final class ExcalidrawFigure {
-    private final List<ExcalidrawElement> elements;
+final class Figure {
+    private final List<Element> elements;
     private Bounds bounds;
 
     /// @param elements at least one
-    ExcalidrawFigure(List<ExcalidrawElement> elements) {
+    Figure(List<Element> elements) {
         this.elements = new ArrayList<>(elements);
-        bounds = Bounds.around(elements.stream().map(ExcalidrawElement::bounds).toList());
+        bounds = Bounds.around(elements.stream().map(Element::bounds).toList());
     }
 
     String id() {
@@ -25,16 +25,16 @@ final class ExcalidrawFigure {
         return bounds;
     }
 
-    List<ExcalidrawElement> elements() {
+    List<Element> elements() {
         return List.copyOf(elements);
     }
 
     /// Adds a text without changing the bounds, because a text may stick out.
-    void label(ExcalidrawElement text) {
+    void label(Element text) {
         elements.add(text);
     }
 
-    void absorb(ExcalidrawFigure other) {
+    void absorb(Figure other) {
         elements.addAll(other.elements);
         bounds = bounds.union(other.bounds);
     }
@@ -47,6 +47,20 @@ final class ExcalidrawFigure {
         return elements.stream().anyMatch(each -> !each.text().isEmpty());
     }
 
+    /// Whether it stands for something, even without a text.
+    boolean hasContent() {
+        return hasText() || elements.stream().anyMatch(each -> each.is("icon"));
+    }
+
+    /// What its picture shows; may be empty.
+    String icon() {
+        return elements.stream()
+                .map(Element::icon)
+                .filter(icon -> !icon.isEmpty())
+                .findFirst()
+                .orElse("");
+    }
+
     boolean isFrame() {
         return elements.getFirst().isFrame();
     }
@@ -55,25 +69,28 @@ final class ExcalidrawFigure {
     String text() {
         return elements.stream()
                 .filter(each -> !each.text().isEmpty())
-                .sorted(Comparator.<ExcalidrawElement, Boolean>comparing(
-                                each -> !each.container().equals(id()))
+                .sorted(Comparator.<Element, Boolean>comparing(
+                                each -> !each.id().equals(id()) || each.is("text"))
+                        .thenComparing(each -> !each.container().equals(id()))
                         .thenComparingDouble(each -> each.bounds().top()))
-                .map(ExcalidrawElement::text)
+                .map(Element::text)
                 .collect(Collectors.joining("\n"));
     }
 
     /// Excalidraw has no cylinder, so people draw one: a flat ellipse as the lid of something taller.
     boolean isCylinder() {
-        List<ExcalidrawElement> strokes =
+        if (elements.stream().anyMatch(each -> each.is("cylinder"))) {
+            return true;
+        }
+        List<Element> strokes =
                 elements.stream().filter(each -> !each.is("text")).toList();
         if (strokes.size() < 2) {
             return false;
         }
-        Bounds whole =
-                Bounds.around(strokes.stream().map(ExcalidrawElement::bounds).toList());
+        Bounds whole = Bounds.around(strokes.stream().map(Element::bounds).toList());
         return strokes.stream()
                 .filter(each -> each.is("ellipse"))
-                .map(ExcalidrawElement::bounds)
+                .map(Element::bounds)
                 .anyMatch(lid -> lid.width() > 2 * lid.height()
                         && lid.width() > 0.85 * whole.width()
                         && whole.height() > 2 * lid.height()
