@@ -63,12 +63,35 @@ class OwnProjectHabitsTest {
         assertThat(judgement.diagnostics().getLast().message()).contains("haed").doesNotContain("main");
     }
 
-    @Test
-    void aPackageThatTheJvmReservesIsNamed() {
-        String source = "package java; class Solution { int[] twoSum(int[] nums, int target) { return nums; } }";
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            JAVA | package java;
+            JAVA | package 0704-binary.search;
+            JAVA | package javax.swing;
+            GO   | package 0704-binary-search
+            GO   | package go
+            """)
+    void anyPackageLineWorks(Language language, String line) {
+        Fixture.assumeInstalled(language);
+        String code = language == Language.JAVA
+                ? "class Solution { boolean isPowerOfTwo(int n) { return n > 0 && (n & n - 1) == 0; } }"
+                : "func isPowerOfTwo(n int) bool { return n > 0 && n&(n-1) == 0 }";
 
-        assertThat(NodeTest.said(NodeTest.samples("two-sum", Language.JAVA, source)))
-                .startsWith("COMPILE_ERROR")
-                .contains("remove the package line");
+        assertThat(NodeTest.said(NodeTest.samples("power-of-two", language, line + "\n" + code)))
+                .startsWith("ACCEPTED");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            PYTHON | 'def _isPowerOfTwo(n): return False\ndef isPowerOfTwo(n): return n > 0 and n & (n - 1) == 0'
+            PYTHON | 'class Solution:\n def _isPowerOfTwo(s, n): return False\n def isPowerOfTwo(s, n): return n > 0 and n & (n - 1) == 0'
+            GO     | 'func is_power_of_two(n int) bool { return false }\nfunc IsPowerOfTwo(n int) bool { return n > 0 && n&(n-1) == 0 }'
+            CPP    | bool _isPowerOfTwo(int n) { return false; } bool isPowerOfTwo(int n) { return n > 0 && !(n & (n - 1)); }
+            """)
+    void aHelperWithAlmostTheWantedNameIsNotCalled(Language language, String source) {
+        Fixture.assumeInstalled(language);
+
+        assertThat(NodeTest.said(NodeTest.samples("power-of-two", language, source)))
+                .startsWith("ACCEPTED");
     }
 }

@@ -5,7 +5,9 @@ import static onsite.sql.TestJudge.submission;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Collectors;
 import onsite.exercise.Judgement;
 import onsite.exercise.Judgement.CompilerMessage;
 import org.junit.jupiter.api.AfterAll;
@@ -77,6 +79,19 @@ final class SqlGraderTest {
         assertThat(story(judge.submit(QUERY, submission(QUERY, "accepted/MySqlHabits"))))
                 .startsWith("AC")
                 .contains("IFNULL is MySQL. In PostgreSQL, write COALESCE(a, b).");
+    }
+
+    /// Each line has an expression, and the text that MySQL returns for it.
+    @Test
+    void mySqlsFunctionsReturnWhatMySqlReturns() throws Exception {
+        String rows = Files.readAllLines(Path.of("src/test/resources/onsite/sql/mysql-results.tsv")).stream()
+                .map(line -> line.split("\t", -1))
+                .map(row -> "($$%1$s$$, (%1$s)::text, $$%2$s$$)".formatted(row[0], row[1]))
+                .collect(Collectors.joining(","));
+        String query = "SELECT 'differences: ' || coalesce(string_agg(e || ' = ' || coalesce(ours, 'NULL'), '; '), 'none')"
+                + " FROM (VALUES " + rows + ") AS v(e, ours, theirs) WHERE coalesce(ours, 'NULL') <> theirs";
+
+        assertThat(story(judge.scratch(QUERY, "SELECT 1", query))).contains("differences: none");
     }
 
     @Test

@@ -164,7 +164,8 @@ final class CppCall {
                         .thenComparing(each -> !each.takes(asked.parameters().size()))
                         .thenComparing(each -> !each.isPublic())
                         .thenComparing(each -> !each.owner().equals("Solution"))
-                        .thenComparing(each -> !each.fits(asked.parameters(), asked.result())));
+                        .thenComparing(each -> !each.fits(asked.parameters(), asked.result()))
+                        .thenComparing(each -> !names.contains(each.name())));
         boolean isConstructor = owner.equals(Optional.of(asked.name()));
         String head =
                 isConstructor ? asked.name() + CppSignatures.parameters(asked.parameters()) : CppSignatures.head(asked);

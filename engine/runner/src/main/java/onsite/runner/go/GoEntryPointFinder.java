@@ -1,10 +1,12 @@
 package onsite.runner.go;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import onsite.exercise.Signature;
+import onsite.exercise.text.HumanFormat;
 import onsite.harness.NameMatcher;
 import onsite.runner.go.GoDeclarationParser.Function;
 
@@ -22,15 +24,38 @@ record GoEntryPointFinder(GoDeclarationParser declared) {
     }
 
     private Optional<Function> named(Signature.Method asked, Predicate<Function> place) {
-        List<Function> there = declared.functions().stream().filter(place).toList();
-        return Stream.<Predicate<String>>of(
-                        asked.name()::equals,
-                        name -> NameMatcher.alike(name, asked.name()),
-                        name -> asked.knownAs()
-                                .filter(known -> NameMatcher.alike(name, known))
-                                .isPresent())
-                .flatMap(fits -> there.stream().filter(each -> fits.test(each.name())))
-                .findFirst();
+        List<String> names =
+                Stream.concat(Stream.of(asked.name()), asked.knownAs().stream()).toList();
+        Stream<Function> there = declared.functions().stream().filter(place);
+        return alike(there, names).min(bestFirst(asked.parameters().size(), names));
+    }
+
+    private static Stream<Function> alike(Stream<Function> functions, List<String> names) {
+        return functions.filter(each -> names.stream().anyMatch(name -> NameMatcher.alike(each.name(), name)));
+    }
+
+    /// A helper may have almost the wanted name. The number of parameters decides, and then the spelling.
+    private static Comparator<Function> bestFirst(int parameters, List<String> names) {
+        return Comparator.comparing((Function each) -> each.parameters().size() != parameters)
+                .thenComparingInt(each -> spellingRank(each, names));
+    }
+
+    /// Starter code exports its methods, so `Get` comes before `get`.
+    private static int spellingRank(Function function, List<String> names) {
+        List<Predicate<String>> tests = List.of(
+                name -> function.name().equals(function.receiver().isEmpty() ? name : HumanFormat.capitalize(name)),
+                function.name()::equalsIgnoreCase,
+                name -> NameMatcher.alike(function.name(), name));
+        int rank = 0;
+        for (Predicate<String> test : tests) {
+            for (String name : names) {
+                if (test.test(name)) {
+                    return rank;
+                }
+                rank++;
+            }
+        }
+        return rank;
     }
 
     Optional<String> type(Signature.ClassOf asked) {
@@ -49,11 +74,17 @@ record GoEntryPointFinder(GoDeclarationParser declared) {
     }
 
     /// `NewLRUCache`, or `Constructor` as in solutions from elsewhere.
-    Optional<Function> constructor(String type) {
-        return Stream.of("New" + type, "Constructor")
-                .flatMap(name -> declared.functions().stream()
-                        .filter(each -> each.receiver().isEmpty())
-                        .filter(each -> NameMatcher.alike(each.name(), name)))
-                .findFirst();
+    Optional<Function> constructor(String type, int parameters) {
+        List<String> names = List.of("New" + type, "Constructor");
+        Stream<Function> functions =
+                declared.functions().stream().filter(each -> each.receiver().isEmpty());
+        return alike(functions, names)
+                .min(Comparator.comparing((Function each) -> !returns(each, type))
+                        .thenComparing(bestFirst(parameters, names)));
+    }
+
+    private static boolean returns(Function function, String type) {
+        return function.results().stream()
+                .anyMatch(result -> result.replace("*", "").strip().equals(type));
     }
 }

@@ -12,8 +12,19 @@ import onsite.harness.SourceBlanker;
 final class GoMainPackageRewriter {
     private static final Pattern CLAUSE = Pattern.compile("\\bpackage\\s+([\\p{L}_][\\p{L}\\p{Nd}_]*)");
     private static final Pattern MAIN = Pattern.compile("\\bfunc\\s+(main)\\s*\\(");
+    private static final Pattern ANY_CLAUSE = Pattern.compile("\\s*+package[ \\t]++([^\\s;]++)");
 
     private GoMainPackageRewriter() {}
+
+    /// Repairs a package that's named after a folder such as `0001-two-sum`, and keeps its length.
+    static String withValidName(String source) {
+        Matcher clause = ANY_CLAUSE.matcher(SourceBlanker.go(source));
+        if (!clause.lookingAt()) {
+            return source;
+        }
+        String name = clause.group(1).replaceAll("^\\p{Nd}|[^\\p{L}\\p{Nd}_]", "p");
+        return source.substring(0, clause.start(1)) + name + source.substring(clause.end(1));
+    }
 
     /// Renames the submission's own `main`, because the judge needs that name. The function is
     /// compiled but never called. A file from another package stays as it is, and the compiler

@@ -64,7 +64,7 @@ public final class GoSignatureMismatches {
                             : "rename type " + type + " to " + asked.name());
         }
         compare(
-                callees.constructor(asked.name()),
+                callees.constructor(asked.name(), asked.constructor().size()),
                 "",
                 "New" + asked.name(),
                 asked.constructor(),

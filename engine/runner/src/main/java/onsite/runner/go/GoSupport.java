@@ -109,11 +109,11 @@ final class GoSupport implements Installation {
                         name, "names that begin with _cgo_ or onsite_ are taken: rename the file");
             }
         }
-        var declared =
-                new GoDeclarationParser(String.join("\n", submission.files().values()));
+        var files = new TreeMap<>(submission.files());
+        files.replaceAll((_, source) -> GoMainPackageRewriter.withValidName(source));
+        var declared = new GoDeclarationParser(String.join("\n", files.values()));
         String packageName = declared.packageName().orElse("solution");
         GoPackageIndex standard = go.index();
-        var files = new TreeMap<>(submission.files());
         files.replaceAll((name, source) -> name.endsWith(".go")
                 ? GoMainPackageRewriter.of(GoImportFixer.completed(source, declared, standard), packageName)
                 : source);

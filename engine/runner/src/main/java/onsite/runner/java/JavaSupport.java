@@ -25,9 +25,6 @@ import onsite.runner.language.Toolchain;
 final class JavaSupport implements Installation {
     private static final Pattern PACKAGE = Pattern.compile("\\bpackage\\s++[^;{}]{1,1000}+;");
 
-    /// An IDE gives this package to files in a folder named `java`. They compile, but no JVM loads them.
-    private static final Pattern RESERVED_PACKAGE = Pattern.compile("package java ?[.;]");
-
     private final LanguageHost host;
     private final JavaToolchain jdk;
     private final JavacProcessPool compiler;
@@ -74,12 +71,9 @@ final class JavaSupport implements Installation {
     public Compilation<Program> compile(Submission submission, Signature signature)
             throws IOException, InterruptedException {
         var files = new TreeMap<>(submission.files());
+        files.replaceAll((_, source) -> JavaPackageLine.withoutUnusable(source));
         List<String> bare = files.values().stream().map(SourceBlanker::java).toList();
         String packageLine = packageLine(bare);
-        if (RESERVED_PACKAGE.matcher(packageLine).lookingAt()) {
-            return Compilation.Rejected.because(
-                    files.firstKey(), "the JVM reserves the package java for itself: remove the package line");
-        }
         for (Type.Linked node : Type.Linked.values()) {
             boolean isAsked = SignatureTypeCollector.linked(signature).contains(node);
             boolean isMentioned = mentions(bare, node.toString());

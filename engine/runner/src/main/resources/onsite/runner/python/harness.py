@@ -722,6 +722,12 @@ def alike(one, other):
     return one.replace("_", "").lower() == other.replace("_", "").lower()
 
 
+def exact_first(names, method):
+    """Sorts names so that a helper such as `_twoSum` comes after `two_sum` and `twoSum`."""
+    asked = snake_case(method.name)
+    return sorted(names, key=lambda name: (name != asked, name != method.name, name.startswith("_")))
+
+
 def is_called(name, asked, known_as):
     return alike(name, asked) or (known_as != "" and alike(name, known_as))
 
@@ -759,7 +765,8 @@ class Entry:
         meant = [each for each in classes if is_called(each.__name__, self.class_name, self.known_as)]
         classes = meant + [each for each in classes if each not in meant]
         if self.constructor is None:
-            classes += [self.wrapped(name, function) for name, function in self.functions.items()]
+            functions = exact_first(self.functions, self.methods[0])
+            classes += [self.wrapped(name, self.functions[name]) for name in functions]
         nearest = 0
         for each in classes:
             names = [name for base in each.__mro__[:-1] for name in vars(base) if not name.startswith("__")]
@@ -804,9 +811,7 @@ class Entry:
         `used` collects the methods that another change already uses.
         """
         asked = snake_case(method.name)
-        there = [name for name in names if name == asked] or [
-            name for name in names if is_called(name, method.name, method.known_as)
-        ]
+        there = exact_first([name for name in names if is_called(name, method.name, method.known_as)], method)
         method.called = there[0] if there else ""
         if there:
             return self.misfit(found, there[0], method.parameters, str(method), method)

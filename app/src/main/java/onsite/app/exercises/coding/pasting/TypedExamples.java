@@ -28,7 +28,7 @@ final class TypedExamples {
     static final String EXAMPLES = "examples";
     static final String ANY_ORDER = "any-order";
 
-    private static final int SIGNATURE_MAX = 4_000;
+    private static final int SIGNATURE_MAX = 20_000;
     private static final int EXAMPLES_MAX = 20;
     private static final Slug UNNAMED = new Slug("pasted");
 
@@ -43,12 +43,12 @@ final class TypedExamples {
         if (soFar.isEmpty()) {
             return new Form(Map.of(
                     EXAMPLES,
-                    PastedExamples.labeled(question).stream()
+                    PastedExamples.all(question).stream()
                             .map(Object::toString)
                             .collect(Collectors.joining("\n\n"))));
         }
         Problem problem = soFar.get();
-        Signature signature = problem.signature().asTested();
+        Signature signature = problem.signature();
         return new Form(Map.of(
                 SIGNATURE, TypedSignature.show(signature),
                 EXAMPLES,
@@ -60,12 +60,13 @@ final class TypedExamples {
 
     /// Empty if the form has got a complaint.
     static Optional<PastedPackage> read(String question, Form form) {
+        var statement = PastedStatement.of(question);
         String yaml;
         Signature signature;
         try {
-            String declared = TypedSignature.toYaml(HumanFormat.truncate(form.value(SIGNATURE), SIGNATURE_MAX));
-            String name = HumanFormat.truncate(
-                    question.lines().findFirst().orElseThrow().strip(), 60);
+            String declared = TypedSignature.toYaml(
+                    HumanFormat.truncate(form.value(SIGNATURE), SIGNATURE_MAX), each -> fitsExamples(each, form));
+            String name = statement.title().orElseGet(() -> name(signature(declared)));
             yaml = "name: " + RecordJson.write(name) + "\n" + UNKNOWN + declared + checker(declared, form);
             signature = PastedPackage.signature(yaml);
         } catch (IllegalArgumentException e) {
@@ -76,7 +77,7 @@ final class TypedExamples {
             String blocks = examples(form.value(EXAMPLES), signature).stream()
                     .map(example -> "\n\n```example\n" + block(signature, example) + "\n```")
                     .collect(Collectors.joining());
-            var files = Map.of(PastedPackage.PROBLEM, yaml, PastedPackage.STATEMENT, asMarkdown(question) + blocks);
+            var files = Map.of(PastedPackage.PROBLEM, yaml, PastedPackage.STATEMENT, statement.markdown() + blocks);
             var made = new PastedPackage(question, files, TestAuthor.CANDIDATE);
             List<Diagnostic> mistakes = made.read(UNNAMED).diagnostics();
             if (mistakes.isEmpty()) {
@@ -89,6 +90,25 @@ final class TypedExamples {
         return Optional.empty();
     }
 
+    private static Signature signature(String declared) {
+        return PastedPackage.signature("name: Pasted\n" + UNKNOWN + declared);
+    }
+
+    private static String name(Signature signature) {
+        return switch (signature) {
+            case Signature.Function function -> function.method().name();
+            case Signature.ClassOf type -> type.name();
+        };
+    }
+
+    private static boolean fitsExamples(String declared, Form form) {
+        try {
+            return !examples(form.value(EXAMPLES), signature(declared)).isEmpty();
+        } catch (IllegalArgumentException _) {
+            return false;
+        }
+    }
+
     private static String checker(String declared, Form form) {
         if (!form.value(ANY_ORDER).isEmpty()) {
             return "checker: unordered\n";
@@ -99,6 +119,9 @@ final class TypedExamples {
     /// They're labeled `Input` and `Output`, or written as in Onsite's statements, with blank lines between them.
     private static List<Example> examples(String text, Signature signature) {
         List<PastedExamples.Labeled> labeled = PastedExamples.labeled(text);
+        if (labeled.isEmpty() && signature instanceof Signature.Function) {
+            labeled = PastedExamples.all(text);
+        }
         List<String> blocks = Stream.of(text.split("\\n\\s*\\n"))
                 .filter(block -> !block.isBlank())
                 .toList();
@@ -125,12 +148,5 @@ final class TypedExamples {
         return signature instanceof Signature.ClassOf
                 ? answer
                 : InputNotation.showInput(signature, example.input()) + "\nanswer = " + answer;
-    }
-
-    /// Keeps the lines, and has no markup.
-    private static String asMarkdown(String text) {
-        return text.lines()
-                .map(line -> line.strip().replaceAll("[\\\\`*_\\[\\]<>#|~&=+.)-]", "\\\\$0"))
-                .collect(Collectors.joining("  \n"));
     }
 }

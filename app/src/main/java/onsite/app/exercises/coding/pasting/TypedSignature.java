@@ -1,102 +1,183 @@
 package onsite.app.exercises.coding.pasting;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import onsite.app.exercises.coding.pasting.StarterDeclarations.Declaration;
 import onsite.app.platform.text.RecordJson;
+import onsite.exercise.ShownCall;
 import onsite.exercise.Signature;
-import org.jspecify.annotations.Nullable;
+import onsite.exercise.Type;
+import onsite.exercise.text.HumanFormat;
 
 /// Reads a signature as people have it at hand: from starter code in Python or Java, or in Onsite's own notation.
 final class TypedSignature {
-    private static final Pattern OURS = Pattern.compile("(?:def +)?(\\w+) *\\(([^()]*)\\) *(?:-> *([^:]+?))? *:?");
-    private static final Pattern JAVA =
-            Pattern.compile("(?:(?:public|static) +)*(?:([\\w<>\\[\\]]+) +)?(\\w+) *\\(([^()]*)\\) *\\{? *}?");
-    private static final Pattern CLASS = Pattern.compile("(?:public +)?class +(\\w+).*");
-    private static final Pattern PYTHON_LIST = Pattern.compile("[Ll]ist\\[(.+)]");
+    private static final Pattern PYTHON_LIST = Pattern.compile("(?:[Ll]ist|Sequence)\\[(.+)]");
     private static final Pattern OPTIONAL = Pattern.compile("Optional\\[(.+)]");
-    private static final Pattern JAVA_LIST = Pattern.compile("[Ll]ist<(.+)>");
+    private static final Pattern JAVA_LIST = Pattern.compile("(?:list|List|ArrayList)<(.+)>");
+    private static final Pattern NULLABLE = Pattern.compile("(.+)\\|None");
     private static final Map<String, String> SCALARS = Map.of(
             "str", "string", "String", "string", "bool", "boolean", "Boolean", "boolean", "float", "double", "Double",
-            "double", "Integer", "int", "Long", "long", "None", "void");
+            "double", "Integer", "int", "Long", "long", "None", "void", "Character", "char");
+    private static final Set<String> WRAPPERS = Set.of("", "Solution", "Main");
 
     private TypedSignature() {}
 
-    /// @param result empty if it returns nothing
-    private record Declared(String name, String parameters, String result) {
-        String call() {
-            return name + "(" + parameters + ")" + (result.isEmpty() ? "" : " -> " + result);
+    /// What the code may ask for: one function, or a class with its constructor and methods.
+    ///
+    /// @param className empty for a function
+    private record Candidate(String className, List<Declaration> members) {
+        String name() {
+            return className.isEmpty() ? members.getFirst().name() : className;
+        }
+
+        boolean isUsedBy(Candidate other) {
+            Pattern call = Pattern.compile("\\b" + name() + "\\s*\\(");
+            return !other.equals(this)
+                    && other.members.stream()
+                            .anyMatch(each -> call.matcher(each.body()).find());
+        }
+
+        String yaml() {
+            return className.isEmpty() ? functionYaml(members.getFirst()) : classYaml(className, members);
         }
     }
 
-    /// The fields of `problem.yaml` that declare it. Several functions are the methods of a class.
+    /// The fields of `problem.yaml` that declare it. Of several functions, it picks the one that fits the examples and
+    /// isn't a helper, and refuses to guess beyond that.
     ///
-    /// @throws IllegalArgumentException with a sentence, if there's no signature
-    static String toYaml(String text) {
-        List<String> lines = text.lines().map(String::strip).toList();
-        List<Declared> all =
-                lines.stream().flatMap(line -> declared(line).stream()).toList();
+    /// @param fitsExamples tests such fields
+    /// @throws IllegalArgumentException with a sentence, if there's no single signature
+    static String toYaml(String text, Predicate<String> fitsExamples) {
+        List<Candidate> all = candidates(StarterDeclarations.in(text));
         if (all.isEmpty()) {
             throw new IllegalArgumentException(
                     "Write a signature such as twoSum(nums: int[], target: int) -> int[], or paste starter code in"
                             + " Python or Java.");
         }
-        if (all.size() == 1) {
-            Declared only = all.getFirst();
-            String changed = only.result().isEmpty()
-                    ? "answer: " + RecordJson.write(only.parameters().split(":", -1)[0]) + "\n"
-                    : "";
-            return "signature: " + RecordJson.write(only.call()) + "\n" + changed;
+        List<Candidate> fitting = prefer(all, each -> fits(each, fitsExamples));
+        List<Candidate> left = prefer(fitting, each -> fitting.stream().noneMatch(each::isUsedBy));
+        left = prefer(left, each -> each.members().stream().allMatch(Declaration::isStub));
+        if (left.size() > 1) {
+            throw new IllegalArgumentException("This code has "
+                    + HumanFormat.list(left.stream().map(Candidate::name).toList())
+                    + ". Keep only the one that the question asks for.");
         }
-        String name = lines.stream()
-                .map(CLASS::matcher)
-                .filter(Matcher::matches)
-                .map(found -> found.group(1))
-                .findFirst()
-                .orElse(all.getFirst().name());
-        var yaml = new StringBuilder("class: " + RecordJson.write(name) + "\n");
-        List<String> methods = new ArrayList<>();
-        for (Declared each : all) {
-            if (!each.name().equals(name) && !each.name().equals("__init__")) {
-                methods.add(each.call());
-            } else if (!each.parameters().isEmpty()) {
-                yaml.append("constructor: ")
-                        .append(RecordJson.write(each.parameters()))
-                        .append("\n");
+        return left.getFirst().yaml();
+    }
+
+    private static boolean fits(Candidate candidate, Predicate<String> fitsExamples) {
+        try {
+            return fitsExamples.test(candidate.yaml());
+        } catch (IllegalArgumentException _) {
+            return false;
+        }
+    }
+
+    /// Those that pass the test, or all if none does.
+    private static <T> List<T> prefer(List<T> all, Predicate<T> test) {
+        List<T> passing = all.stream().filter(test).toList();
+        return passing.isEmpty() ? all : passing;
+    }
+
+    private static List<Candidate> candidates(List<Declaration> declarations) {
+        Map<String, List<Declaration>> owners = prefer(declarations, each -> !each.isPrivate()).stream()
+                .filter(each -> !each.name().equals("main"))
+                .collect(Collectors.groupingBy(Declaration::owner, LinkedHashMap::new, Collectors.toList()));
+        List<Candidate> candidates = new ArrayList<>();
+        owners.forEach((owner, members) -> {
+            List<Declaration> methods =
+                    members.stream().filter(each -> !each.isConstructor()).toList();
+            if (isClassDesign(owner, members, methods)) {
+                candidates.add(new Candidate(owner, members));
+            } else {
+                methods.forEach(each -> candidates.add(new Candidate("", List.of(each))));
             }
-        }
-        return yaml + "methods: " + RecordJson.write(methods) + "\n";
+        });
+        return candidates;
     }
 
-    private static Optional<Declared> declared(String line) {
-        Matcher ours = OURS.matcher(line);
-        if (ours.matches()) {
-            return Optional.of(new Declared(ours.group(1), parameters(ours.group(2)), result(ours.group(3))));
+    private static boolean isClassDesign(String owner, List<Declaration> members, List<Declaration> methods) {
+        long instanceMethods = methods.stream().filter(each -> !each.isStatic()).count();
+        List<Declaration> constructors =
+                members.stream().filter(Declaration::isConstructor).toList();
+        if (WRAPPERS.contains(owner)) {
+            return instanceMethods > 0
+                    && constructors.stream().anyMatch(each -> !split(each.parameters()).isEmpty());
         }
-        Matcher java = JAVA.matcher(line);
-        return java.matches()
-                ? Optional.of(new Declared(java.group(2), parameters(java.group(3)), result(java.group(1))))
-                : Optional.empty();
+        return instanceMethods > (constructors.isEmpty() ? 1 : 0);
     }
 
-    private static String result(@Nullable String written) {
-        return written == null || type(written).equals("void") ? "" : type(written);
+    /// Tests hold a `char[]` as a string, and `shownAs` keeps the question's notation.
+    private static String functionYaml(Declaration function) {
+        String call = call(function);
+        String yaml = "signature: " + RecordJson.write(withoutChars(call)) + "\n";
+        String shown = call;
+        if (result(function.result()).isEmpty()) {
+            String[] changed = parameters(function.parameters()).split("[:,]", -1);
+            yaml += "answer: " + RecordJson.write(changed[0]) + "\n";
+            shown += changed.length > 1 ? " ->" + changed[1] : "";
+        }
+        return shown.contains(" char[]")
+                ? yaml + "shownAs: {call: " + RecordJson.write(withoutSingleChars(shown)) + "}\n"
+                : yaml;
+    }
+
+    private static String classYaml(String name, List<Declaration> members) {
+        String constructor = members.stream()
+                .filter(Declaration::isConstructor)
+                .map(each -> withoutChars(parameters(each.parameters())))
+                .filter(parameters -> !parameters.isEmpty())
+                .map(parameters -> "constructor: " + RecordJson.write(parameters) + "\n")
+                .collect(Collectors.joining());
+        List<String> methods = members.stream()
+                .filter(each -> !each.isConstructor() && !each.isStatic())
+                .map(each -> withoutChars(call(each)))
+                .toList();
+        return "class: " + RecordJson.write(name) + "\n" + constructor + "methods: " + RecordJson.write(methods) + "\n";
+    }
+
+    private static String withoutChars(String call) {
+        return withoutSingleChars(call.replaceAll("\\bchar\\[]", "string"));
+    }
+
+    private static String withoutSingleChars(String call) {
+        return call.replaceAll("\\bchar\\b(?![\\[:(])", "string");
+    }
+
+    private static String call(Declaration function) {
+        String result = result(function.result());
+        return function.name() + "(" + parameters(function.parameters()) + ")"
+                + (result.isEmpty() ? "" : " -> " + result);
+    }
+
+    private static String result(String written) {
+        return type(written).equals("void") ? "" : type(written);
     }
 
     private static String parameters(String list) {
-        return Stream.of(list.split(","))
-                .map(String::strip)
-                .filter(each -> !each.isEmpty() && !each.equals("self"))
-                .map(TypedSignature::parameter)
-                .collect(Collectors.joining(", "));
+        return split(list).stream().map(TypedSignature::parameter).collect(Collectors.joining(", "));
     }
 
-    private static String parameter(String written) {
+    /// Without `self`, modifiers and default values.
+    private static List<String> split(String list) {
+        return Stream.of(list.split(",(?![^\\[<]*+[\\]>])"))
+                .map(each -> each.replaceAll("(?s)=.*|\\bfinal\\s|@\\w+", "").strip())
+                .filter(each -> !Set.of("", "self", "cls", "*", "/").contains(each))
+                .toList();
+    }
+
+    private static String parameter(String declared) {
+        // Java also allows int a[] and int[]a.
+        String written = declared.replaceFirst("^(\\w++)\\s++(\\w++)\\s*+((?:\\[])++)$", "$1$3 $2")
+                .replaceFirst("](?=\\w)", "] ");
         int colon = written.indexOf(':');
         if (colon >= 0) {
             return written.substring(0, colon).strip() + ": " + type(written.substring(colon + 1));
@@ -109,9 +190,9 @@ final class TypedSignature {
     }
 
     private static String type(String written) {
-        String type = written.replaceAll("[\\s'\"]", "");
+        String type = written.replaceAll("[\\s'\"]|\\b(?:typing|java\\.util)\\.", "");
         Matcher wrapped = OPTIONAL.matcher(type);
-        if (wrapped.matches()) {
+        if (wrapped.matches() || wrapped.usePattern(NULLABLE).matches()) {
             return type(wrapped.group(1));
         }
         if (type.endsWith("[]")) {
@@ -128,7 +209,7 @@ final class TypedSignature {
     /// The text that [#toYaml] reads as this signature.
     static String show(Signature signature) {
         return switch (signature) {
-            case Signature.Function function -> function.method().toString();
+            case Signature.Function function -> show(function.method());
             case Signature.ClassOf type ->
                 type.name()
                         + type.constructor().stream()
@@ -136,5 +217,13 @@ final class TypedSignature {
                                 .collect(Collectors.joining(", ", "(", ")\n"))
                         + type.methods().stream().map(Object::toString).collect(Collectors.joining("\n"));
         };
+    }
+
+    private static String show(Signature.Method method) {
+        return method.shownAs()
+                .filter(shown -> shown.conversion() == ShownCall.Conversion.BY_NAME)
+                .map(ShownCall::written)
+                .map(call -> method.result() == Type.Nothing.VOID ? call.replaceFirst(" -> .*", "") : call)
+                .orElseGet(method::toString);
     }
 }
