@@ -119,7 +119,7 @@ record MethodCallNotation(Signature.ClassOf type) {
         return type.knownAs().filter(name::equals).isPresent()
                 ? type.name()
                 : type.methods().stream()
-                        .filter(method -> method.name().equalsIgnoreCase(name)
+                        .filter(method -> method.name().equalsIgnoreCase(name.replace("_", ""))
                                 || method.knownAs().filter(name::equals).isPresent())
                         .map(Method::name)
                         .findFirst()

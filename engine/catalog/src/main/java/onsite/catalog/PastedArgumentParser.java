@@ -60,11 +60,20 @@ final class PastedArgumentParser {
                 Argument list = arguments.removeLast();
                 arguments.add(new Argument(list.name(), withCycle(list.value(), value)));
             } else if (!name.equals(FunctionArgumentNotation.ANSWER)) {
-                arguments.add(new Argument(name, value));
+                arguments.add(new Argument(ours(name), value));
             }
             cursor.skipSeparator();
         }
         return arguments;
+    }
+
+    /// `max_len` is `maxLen`, and `K` is `k`.
+    private String ours(String name) {
+        List<String> alike = parameters.stream()
+                .map(Parameter::name)
+                .filter(name.replace("_", "")::equalsIgnoreCase)
+                .toList();
+        return alike.size() == 1 ? alike.getFirst() : name;
     }
 
     private Raw value(InputScanner cursor, String owner) {

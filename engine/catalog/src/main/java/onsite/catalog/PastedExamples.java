@@ -13,8 +13,9 @@ import onsite.exercise.Signature;
 
 /// Reads the examples of a pasted question. It refuses a value that it isn't sure of, because each becomes a test.
 public final class PastedExamples {
-    private static final Pattern INPUT = label("input|输入", "inputs|arguments");
-    private static final Pattern OUTPUT = label("output|输出", "outputs|expected|(?:expected )?(?:result|answer|returns?)");
+    private static final Pattern INPUT = label("input|输入", "inputs|arguments|test ?case");
+    private static final Pattern OUTPUT =
+            label("output|输出", "outputs|expected|(?:expected )?(?:result|answer|returns?)");
     private static final Pattern EXPLANATION = label("explanation|解释", "note");
     private static final Pattern PROSE = Pattern.compile("[`*_\\s-]*+(?:\\p{L}++[`*,]*+ [`*]*+){2}\\p{L}");
 
@@ -81,7 +82,8 @@ public final class PastedExamples {
         List<String> value = new ArrayList<>();
         int depth = 0;
         for (String line : text.lines().map(String::strip).toList()) {
-            boolean continues = PastedLiterals.isValues(line) && !line.matches("\\d+\\.") || line.matches("(?i)or\\b.*");
+            boolean continues =
+                    PastedLiterals.isValues(line) && !line.matches("\\d+\\.") || line.matches("(?i)or\\b.*");
             if (!value.isEmpty() && depth <= 0 && !continues) {
                 break;
             }
@@ -125,11 +127,14 @@ public final class PastedExamples {
 
     /// Takes the arguments out of a call of the function. A call of any other function isn't an example of it.
     private static String arguments(Labeled example, Signature signature) {
-        String input = PastedLiterals.asJson(example.input().replaceFirst("^\\w++(?:\\(\\))?\\.(?!of|asList)(?=\\p{L}\\w*+\\()", ""));
+        String input = PastedLiterals.asJson(
+                example.input().replaceFirst("^\\w++(?:\\(\\))?\\.(?!of|asList)(?=\\p{L}\\w*+\\()", ""));
         Matcher call = UnlabeledExamples.CALL.matcher(input);
         boolean isOwnCall = signature instanceof Signature.Function function
                 && call.matches()
-                && call.group(1).replace("_", "").equalsIgnoreCase(function.method().name().replace("_", ""));
+                && call.group(1)
+                        .replace("_", "")
+                        .equalsIgnoreCase(function.method().name().replace("_", ""));
         return isOwnCall ? call.group(2) : input;
     }
 

@@ -28,8 +28,8 @@ final class PastedLiterals {
 
     private static final String MARKUP = "`{3,}+\\w*+$|~{3,}+\\w*+$|^ *+[-*•] (?=[`*]*+" + NAME + "[`*]*+ *+[=:])"
             + "|`|\\*\\*|(?<!\\d)\\*|\\*(?! *+\\d)|\\\\(?=[\\[\\]{}-])|\\\\$|(?<=\\s)(?://|# (?=\\p{L})).*+";
-    private static final Pattern TOKEN = Pattern.compile(
-            "(?m)(?<string>%s)|(?<skipped>%s|%s|[\\h\\u200b\\ufeff])|(?<number>%s)|%s|(?s:.)"
+    private static final Pattern TOKEN =
+            Pattern.compile("(?m)(?<string>%s)|(?<skipped>%s|%s|[\\h\\u200b\\ufeff])|(?<number>%s)|%s|(?s:.)"
                     .formatted(STRING, TYPE, MARKUP, NUMBER, NAME));
     private static final Pattern ESCAPE_OR_SPECIAL = Pattern.compile("\\\\.|[\"\\t]");
     private static final Pattern SCALAR = Pattern.compile("(?s)\".*\"|-?\\d.*|true|false|null");
@@ -60,9 +60,11 @@ final class PastedLiterals {
                 case "\n" -> json.append(closers.isEmpty() ? token : " ");
                 case "and" -> json.append(ahead(tokens, i, 2).equals("=") ? (before.equals(",") ? "" : ",") : " and");
                 default -> {
-                    boolean startsArgument = isName(token) && ahead(tokens, i, 1).equals("=");
+                    boolean startsArgument =
+                            isName(token) && ahead(tokens, i, 1).equals("=");
                     json.append(startsArgument && endsValue(before) ? "," : "");
-                    json.append(json.isEmpty() || "[{(".contains(before) ? "" : " ").append(token);
+                    json.append(json.isEmpty() || "[{(".contains(before) ? "" : " ")
+                            .append(token);
                 }
             }
         }

@@ -43,7 +43,8 @@ public final class PastedMessage {
         boolean isInFence = false;
         boolean isFenceQuoted = false;
         for (String line : (isHtml(text) ? withoutTags(text) : text).lines().toList()) {
-            String bare = isInFence && !isFenceQuoted ? line : QUOTE.matcher(line).replaceFirst("");
+            String bare =
+                    isInFence && !isFenceQuoted ? line : QUOTE.matcher(line).replaceFirst("");
             bare = isInFence ? bare : CHAT.matcher(bare).replaceFirst("");
             if (isFence(bare)) {
                 isInFence = !isInFence;

@@ -16,6 +16,9 @@ final class UnlabeledExamples {
             PastedLiterals.STRING + "|(?<arrow>(?://|#) *+(?:" + ARROW + ")?|" + ARROW + "|(?<=\\)) *+=(?![=>]))");
     private static final Pattern STRING_OR_BAR = Pattern.compile("(?:" + PastedLiterals.STRING + "|[^|])++");
     private static final Pattern LEAD = Pattern.compile("(?i)^(?:[-*•] |\\d++[.)] |>>> |assert |for example[,:] |`)*+");
+    private static final Pattern SENTENCE =
+            Pattern.compile("(?m)\\bFor (`?\\w++ = .{1,2000}?), the (?:output|result|answer)"
+                    + " (?:should be|is)\\s++(?:`?\\w++\\([\\w, ]*+\\) = )?(.++)");
     private static final Pattern PRINT = Pattern.compile("(?:print|console\\.log|System\\.out\\.println)\\((.*)\\)");
     private static final Pattern EXAMPLES = Pattern.compile("(?i)[#*_ ]*+(?:for )?examples?[ \\d*_:]*+");
     private static final Pattern RESULT = Pattern.compile("(?i)\\W*+(?:expected|output|result|returns?|answer)\\b.*");
@@ -25,6 +28,7 @@ final class UnlabeledExamples {
     static List<Labeled> in(String text) {
         List<String> lines = text.lines().map(String::strip).toList();
         List<Labeled> found = new ArrayList<>(tables(lines));
+        found.addAll(sentences(text));
         boolean isUnderHeading = false;
         for (int i = 0; i < lines.size(); i++) {
             String line = lines.get(i);
@@ -40,6 +44,14 @@ final class UnlabeledExamples {
             isUnderHeading = EXAMPLES.matcher(line).matches() || (isUnderHeading && continues);
         }
         return found;
+    }
+
+    /// Reads "For `a = 1` and `b = 2`, the output should be `f(a, b) = 3`".
+    private static List<Labeled> sentences(String text) {
+        return SENTENCE.matcher(text)
+                .results()
+                .flatMap(match -> example(PastedLiterals.asJson(match.group(1)), match.group(2), true).stream())
+                .toList();
     }
 
     private static Optional<Labeled> withArrow(String line, boolean isUnderHeading) {
@@ -58,8 +70,9 @@ final class UnlabeledExamples {
         Matcher printed = PRINT.matcher(input);
         input = printed.matches() ? printed.group(1) : input;
         Matcher call = CALL.matcher(input);
-        boolean isInput =
-                call.matches() ? PastedLiterals.isValues(call.group(2)) : allowsBareValues && PastedLiterals.isValues(input);
+        boolean isInput = call.matches()
+                ? PastedLiterals.isValues(call.group(2))
+                : allowsBareValues && PastedLiterals.isValues(input);
         return isInput && PastedLiterals.isValues(output)
                 ? Optional.of(new Labeled(input, output.strip()))
                 : Optional.empty();

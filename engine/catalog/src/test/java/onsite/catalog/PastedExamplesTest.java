@@ -41,6 +41,8 @@ class PastedExamplesTest {
                 "Kim Lee  10:32\nInput: (1, -2), 'a'\nKim Lee  10:33\nOutput: 4L // the sum",
                 "<p>Pick.</p>\n<pre><strong>Input:</strong> [1,-2], &quot;a&quot;\n<b>Output:</b> 4</pre>",
                 "Input: a list of numbers\nOutput: the best of them\n\nInput: [1,-2], 'a' -> Output: 4 Explanation: x",
+                "Test Case 1: WORD = 'a', Nums = [1,-2]\nExpected Output: 4",
+                "- For `nums = [1, -2]` and `word = 'a'`, the output should be\n`solution(nums, word) = 4`.",
                 "assert pick([1, -2], 'a') == 4",
                 ">>> pick([1, -2], word='a')\n4",
                 "print(Solution().pick([1, -2], 'a'))  # 4",
@@ -74,7 +76,8 @@ class PastedExamplesTest {
     void aStringKeepsItsContentInAnyQuotesAndAnyWrapping() {
         var random = new Random(5);
         List<String> parts = List.of(
-                "a", " ", "**", "`", "True", "None", "{", "]", "(", ",", ";", " # x", " // ", "1_0", "->", "|", "$1", ">");
+                "a", " ", "**", "`", "True", "None", "{", "]", "(", ",", ";", " # x", " // ", "1_0", "->", "|", "$1",
+                ">");
         List<String> quotes = List.of("\"%s\"", "'%s'", "“%s”", "‘%s’");
         List<String> layouts = List.of(
                 "Input: s = %s\nOutput: %s",

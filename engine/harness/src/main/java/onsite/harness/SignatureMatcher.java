@@ -120,10 +120,13 @@ final class SignatureMatcher {
         List<Method> named = named(asked);
         namesFound += named.isEmpty() ? 0 : 1;
         // An overload with exactly the requested types comes before one that merely fits.
-        named.sort(Comparator.comparing(method -> !Arrays.equals(method.getParameterTypes(), classes)));
+        named.sort(Comparator.comparing((Method method) -> !Arrays.equals(method.getParameterTypes(), classes))
+                .thenComparing(method -> method.getName().startsWith("_")));
+        // Among overloads, the one for a char is a helper.
+        boolean takesChars = named.size() == 1;
         for (Method method : named) {
             boolean same = Arrays.equals(method.getParameterTypes(), classes);
-            if ((same || areTaken(types, declared(method))) && isReturned(asked, method)) {
+            if ((same || areTaken(types, declared(method), takesChars)) && isReturned(asked, method)) {
                 method.setAccessible(true);
                 var parameters = new EntryPoint.Parameters(types, same ? null : declared(method));
                 operations.put(asked.name(), new EntryPoint.Operation(access(method), parameters, asked.result()));
@@ -182,9 +185,13 @@ final class SignatureMatcher {
     }
 
     private boolean areTaken(List<Type> types, java.lang.reflect.Type[] declared) {
+        return areTaken(types, declared, false);
+    }
+
+    private boolean areTaken(List<Type> types, java.lang.reflect.Type[] declared, boolean takesChars) {
         boolean taken = types.size() == declared.length;
         for (int i = 0; taken && i < declared.length; i++) {
-            taken = coercion.isTaken(types.get(i), declared[i]);
+            taken = coercion.isTaken(types.get(i), declared[i], takesChars);
         }
         return taken;
     }

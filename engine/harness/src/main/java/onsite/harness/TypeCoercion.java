@@ -21,13 +21,15 @@ record TypeCoercion(ValueCodec codec) {
     private static final List<Class<?>> TEXTS = List.of(String.class, CharSequence.class, char[].class);
 
     /// Whether a parameter declared like this accepts values of the type.
-    boolean isTaken(onsite.exercise.Type type, Type declared) {
+    ///
+    /// @param takesChars whether a `char` may stand for a string, whose length then has to be 1
+    boolean isTaken(onsite.exercise.Type type, Type declared, boolean takesChars) {
         if (type instanceof Scalar scalar) {
             Class<?> bare = unboxed(raw(declared));
             return switch (scalar) {
                 case INT -> WHOLE.contains(bare) || bare.equals(double.class);
                 case LONG -> WHOLE.contains(bare);
-                case STRING -> TEXTS.contains(bare);
+                case STRING -> TEXTS.contains(bare) || (takesChars && bare.equals(char.class));
                 default -> bare.equals(codec.classOf(type));
             };
         }
@@ -38,7 +40,9 @@ record TypeCoercion(ValueCodec codec) {
         boolean sequence = isArray(declared) || raw(declared).isAssignableFrom(ArrayList.class);
         return sequence
                 && !raw(declared).equals(Object.class)
-                && elementOf(declared).map(each -> isTaken(element, each)).orElse(true);
+                && elementOf(declared)
+                        .map(each -> isTaken(element, each, takesChars))
+                        .orElse(true);
     }
 
     /// Whether a return value declared like this can be serialized as the type.
@@ -107,6 +111,12 @@ record TypeCoercion(ValueCodec codec) {
         }
         if (value instanceof Integer number && bare.equals(double.class)) {
             return number.doubleValue();
+        }
+        if (value instanceof String text && bare.equals(char.class)) {
+            if (text.length() != 1) {
+                throw new TypeMismatchException("the input isn't a single character: use String");
+            }
+            return text.charAt(0);
         }
         return value instanceof String text && bare.equals(char[].class) ? text.toCharArray() : value;
     }

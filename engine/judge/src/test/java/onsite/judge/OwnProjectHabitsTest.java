@@ -94,4 +94,20 @@ class OwnProjectHabitsTest {
         assertThat(NodeTest.said(NodeTest.samples("power-of-two", language, source)))
                 .startsWith("ACCEPTED");
     }
+
+    @Test
+    void anOverloadForACharIsOnlyAHelper() {
+        String source = """
+                class Solution {
+                    boolean isPalindrome(char c) { return false; }
+                    boolean isPalindrome(char[] text) {
+                        String s = new String(text).toLowerCase().replaceAll("[^a-z0-9]", "");
+                        return new StringBuilder(s).reverse().toString().equals(s);
+                    }
+                }
+                """;
+
+        assertThat(NodeTest.said(NodeTest.samples("valid-palindrome", Language.JAVA, source)))
+                .startsWith("ACCEPTED");
+    }
 }

@@ -88,8 +88,9 @@ final class SqlGraderTest {
                 .map(line -> line.split("\t", -1))
                 .map(row -> "($$%1$s$$, (%1$s)::text, $$%2$s$$)".formatted(row[0], row[1]))
                 .collect(Collectors.joining(","));
-        String query = "SELECT 'differences: ' || coalesce(string_agg(e || ' = ' || coalesce(ours, 'NULL'), '; '), 'none')"
-                + " FROM (VALUES " + rows + ") AS v(e, ours, theirs) WHERE coalesce(ours, 'NULL') <> theirs";
+        String query =
+                "SELECT 'differences: ' || coalesce(string_agg(e || ' = ' || coalesce(ours, 'NULL'), '; '), 'none')"
+                        + " FROM (VALUES " + rows + ") AS v(e, ours, theirs) WHERE coalesce(ours, 'NULL') <> theirs";
 
         assertThat(story(judge.scratch(QUERY, "SELECT 1", query))).contains("differences: none");
     }

@@ -239,7 +239,8 @@ final class GoGlueCodeGenerator {
     /// results in `rm`. `im` counts its calls. Only the calls are timed.
     private void classDriver(Signature.ClassOf type) {
         String name = callees.type(type).orElse(type.name());
-        Optional<Function> constructor = callees.constructor(name, type.constructor().size());
+        Optional<Function> constructor =
+                callees.constructor(name, type.constructor().size());
         List<Signature.Method> methods = type.methods();
         read("a", type.constructor(), constructor, "1");
         line("order := " + HARNESS + ".ReadInt(t.In, t.In.Count())");

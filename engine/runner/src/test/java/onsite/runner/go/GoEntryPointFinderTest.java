@@ -10,7 +10,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class GoEntryPointFinderTest {
     private static GoEntryPointFinder finder(String... declarations) {
-        return new GoEntryPointFinder(new GoDeclarationParser("package p\n" + String.join(" {}\n", declarations) + " {}"));
+        return new GoEntryPointFinder(
+                new GoDeclarationParser("package p\n" + String.join(" {}\n", declarations) + " {}"));
     }
 
     @ParameterizedTest

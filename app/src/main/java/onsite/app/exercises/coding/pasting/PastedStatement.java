@@ -48,7 +48,8 @@ record PastedStatement(List<String> lines) {
                     || GREETING.matcher(line).matches();
             if (!isInFence && SIGN_OFF.matcher(line).matches()) {
                 next = signatureEnd(all, next);
-            } else if (isInFence || ((hasBegun || !isOpening) && !MAIL_NOTE.matcher(line).matches())) {
+            } else if (isInFence
+                    || ((hasBegun || !isOpening) && !MAIL_NOTE.matcher(line).matches())) {
                 kept.add(line);
                 hasBegun = true;
             }
@@ -76,8 +77,8 @@ record PastedStatement(List<String> lines) {
                 .map(line -> line.replaceAll("\\[([^\\[\\]]++)]\\([^()]*+\\)", "$1")
                         .replaceAll("^#++ |[*`]|^(?:Title|Problem|Question|Task): ", "")
                         .strip())
-                .filter(line -> line.length() <= TITLE_MAX
-                        && !NOT_A_TITLE.matcher(line).matches());
+                .filter(line ->
+                        line.length() <= TITLE_MAX && !NOT_A_TITLE.matcher(line).matches());
     }
 
     /// Keeps the lines. Code goes into fences, whether or not it came in them.

@@ -17,10 +17,11 @@ final class StarterDeclarations {
             + "|def ++(?<name>\\w++) *+\\((?<parameters>[^()]*+)\\) *+(?:->(?<result>[^:\\n]++))?:?)");
     private static final Pattern JAVA_TEXT =
             Pattern.compile("(?s:\"\"\".*?\"\"\"|/\\*.*?\\*/)|//.*+|" + STRING + "|@\\w++(?:\\([^()]*+\\))?");
-    private static final Pattern JAVA = Pattern.compile("\\b(?:class|interface|enum|record)\\s++(?<class>\\w++)[^{\\n]*+"
-            + "|=[^;{]*+|(?<![\\w.])(?<modifiers>(?:(?:public|private|protected|static|final|synchronized)\\s++)*+)"
-            + "(?:(?<result>[\\w.]++(?:<[\\w<>\\[\\], ]*>)?(?: ?\\[])*+)\\s*+)?(?<name>\\w++)\\s*+"
-            + "\\((?<parameters>[^()]*+)\\)(?:\\s*+throws [\\w., ]++)?(?<opens>\\s*+\\{)?");
+    private static final Pattern JAVA =
+            Pattern.compile("\\b(?:class|interface|enum|record)\\s++(?<class>\\w++)[^{\\n]*+"
+                    + "|=[^;{]*+|(?<![\\w.])(?<modifiers>(?:(?:public|private|protected|static|final|synchronized)\\s++)*+)"
+                    + "(?:(?<result>[\\w.]++(?:<[\\w<>\\[\\], ]*>)?(?: ?\\[])*+)\\s*+)?(?<name>\\w++)\\s*+"
+                    + "\\((?<parameters>[^()]*+)\\)(?:\\s*+throws [\\w., ]++)?(?<opens>\\s*+\\{)?");
     private static final Pattern STUB = Pattern.compile(
             "(?:[\\s;}]|pass|\\.\\.\\.|(?:raise|throw) .*+|return(?: (?:new \\w++)?[^\\p{L}\\n]*+(?i:null|none|false)?)?)*+");
 
@@ -52,7 +53,8 @@ final class StarterDeclarations {
                 .toList();
         String code = String.join("\n", lines);
         if (lines.stream().allMatch(line -> OURS.matcher(line.strip()).matches())) {
-            return asClassIfSeveral(lines.stream().map(StarterDeclarations::ours).toList());
+            return asClassIfSeveral(
+                    lines.stream().map(StarterDeclarations::ours).toList());
         }
         boolean isPython = lines.stream().anyMatch(line -> line.strip().startsWith("def "));
         return isPython ? python(code) : java(code);

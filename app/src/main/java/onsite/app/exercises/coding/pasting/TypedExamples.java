@@ -43,9 +43,7 @@ final class TypedExamples {
         if (soFar.isEmpty()) {
             return new Form(Map.of(
                     EXAMPLES,
-                    PastedExamples.all(question).stream()
-                            .map(Object::toString)
-                            .collect(Collectors.joining("\n\n"))));
+                    PastedExamples.all(question).stream().map(Object::toString).collect(Collectors.joining("\n\n"))));
         }
         Problem problem = soFar.get();
         Signature signature = problem.signature();

@@ -3,6 +3,7 @@ package onsite.app.exercises.coding.pasting;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -14,7 +15,6 @@ import onsite.app.exercises.coding.pasting.StarterDeclarations.Declaration;
 import onsite.app.platform.text.RecordJson;
 import onsite.exercise.ShownCall;
 import onsite.exercise.Signature;
-import onsite.exercise.Type;
 import onsite.exercise.text.HumanFormat;
 
 /// Reads a signature as people have it at hand: from starter code in Python or Java, or in Onsite's own notation.
@@ -24,8 +24,26 @@ final class TypedSignature {
     private static final Pattern JAVA_LIST = Pattern.compile("(?:list|List|ArrayList)<(.+)>");
     private static final Pattern NULLABLE = Pattern.compile("(.+)\\|None");
     private static final Map<String, String> SCALARS = Map.of(
-            "str", "string", "String", "string", "bool", "boolean", "Boolean", "boolean", "float", "double", "Double",
-            "double", "Integer", "int", "Long", "long", "None", "void", "Character", "char");
+            "str",
+            "string",
+            "String",
+            "string",
+            "bool",
+            "boolean",
+            "Boolean",
+            "boolean",
+            "float",
+            "double",
+            "Double",
+            "double",
+            "Integer",
+            "int",
+            "Long",
+            "long",
+            "None",
+            "void",
+            "Character",
+            "char");
     private static final Set<String> WRAPPERS = Set.of("", "Solution", "Main");
 
     private TypedSignature() {}
@@ -110,23 +128,24 @@ final class TypedSignature {
                 members.stream().filter(Declaration::isConstructor).toList();
         if (WRAPPERS.contains(owner)) {
             return instanceMethods > 0
-                    && constructors.stream().anyMatch(each -> !split(each.parameters()).isEmpty());
+                    && constructors.stream()
+                            .anyMatch(each -> !split(each.parameters()).isEmpty());
         }
         return instanceMethods > (constructors.isEmpty() ? 1 : 0);
     }
 
-    /// Tests hold a `char[]` as a string, and `shownAs` keeps the question's notation.
+    /// Tests hold a `char[]` as a string, and `shownAs` keeps the question's notation. A function can't change a string
+    /// in place, so then each character is a string of its own.
     private static String functionYaml(Declaration function) {
         String call = call(function);
-        String yaml = "signature: " + RecordJson.write(withoutChars(call)) + "\n";
-        String shown = call;
         if (result(function.result()).isEmpty()) {
-            String[] changed = parameters(function.parameters()).split("[:,]", -1);
-            yaml += "answer: " + RecordJson.write(changed[0]) + "\n";
-            shown += changed.length > 1 ? " ->" + changed[1] : "";
+            String changed = parameters(function.parameters()).split(":", -1)[0];
+            return "signature: " + RecordJson.write(call.replaceAll(": char\\b", ": string")) + "\nanswer: "
+                    + RecordJson.write(changed) + "\n";
         }
-        return shown.contains(" char[]")
-                ? yaml + "shownAs: {call: " + RecordJson.write(withoutSingleChars(shown)) + "}\n"
+        String yaml = "signature: " + RecordJson.write(withoutChars(call)) + "\n";
+        return call.contains(" char[]")
+                ? yaml + "shownAs: {call: " + RecordJson.write(withoutSingleChars(call)) + "}\n"
                 : yaml;
     }
 
@@ -154,8 +173,18 @@ final class TypedSignature {
 
     private static String call(Declaration function) {
         String result = result(function.result());
-        return function.name() + "(" + parameters(function.parameters()) + ")"
+        return camelCase(function.name()) + "(" + parameters(function.parameters()) + ")"
                 + (result.isEmpty() ? "" : " -> " + result);
+    }
+
+    /// Signatures are in camel case. The judge finds `is_happy` and `IsHappy` under the name `isHappy`.
+    private static String camelCase(String name) {
+        String joined = Pattern.compile("_++(\\w?)")
+                .matcher(name)
+                .replaceAll(match -> match.group(1).toUpperCase(Locale.ROOT));
+        return Pattern.compile("^[A-Z]+")
+                .matcher(joined)
+                .replaceFirst(match -> match.group().toLowerCase(Locale.ROOT));
     }
 
     private static String result(String written) {
@@ -180,13 +209,13 @@ final class TypedSignature {
                 .replaceFirst("](?=\\w)", "] ");
         int colon = written.indexOf(':');
         if (colon >= 0) {
-            return written.substring(0, colon).strip() + ": " + type(written.substring(colon + 1));
+            return camelCase(written.substring(0, colon).strip()) + ": " + type(written.substring(colon + 1));
         }
         int space = written.lastIndexOf(' ');
         if (space < 0) {
             throw new IllegalArgumentException("Give " + written + " a type, as in " + written + ": int[].");
         }
-        return written.substring(space + 1) + ": " + type(written.substring(0, space));
+        return camelCase(written.substring(space + 1)) + ": " + type(written.substring(0, space));
     }
 
     private static String type(String written) {
@@ -223,7 +252,6 @@ final class TypedSignature {
         return method.shownAs()
                 .filter(shown -> shown.conversion() == ShownCall.Conversion.BY_NAME)
                 .map(ShownCall::written)
-                .map(call -> method.result() == Type.Nothing.VOID ? call.replaceFirst(" -> .*", "") : call)
                 .orElseGet(method::toString);
     }
 }

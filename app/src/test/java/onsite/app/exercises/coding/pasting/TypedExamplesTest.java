@@ -89,6 +89,15 @@ class TypedExamplesTest {
     }
 
     @Test
+    void namesInAnyCaseBecomeOursAndStillMatchTheirArguments() {
+        Problem problem =
+                read(form("def max_gap(min_len: int, K: int) -> int:", "Input: K = 2, min_len = 1\nOutput: 3"));
+
+        assertThat(TypedSignature.show(problem.signature())).isEqualTo("maxGap(minLen: int, k: int) -> int");
+        assertThat(problem.examples()).containsExactly(new Example("[1,2]", "3", ""));
+    }
+
+    @Test
     void twoFunctionsThatBothFitAreNeverGuessedBetween() {
         Form form = form("def low(a: int) -> int: pass\ndef high(a: int) -> int: pass", "Input: 1\nOutput: 1");
 
@@ -100,7 +109,7 @@ class TypedExamplesTest {
     @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
             int count(char[][] grid)           | [['x','.'],['.','x']] | 2           | [["x.",".x"]] | 2
             char[] twice(char c)               | 'a'                   | {'a', 'a'}  | ["a"]         | "aa"
-            void fill(char[][] grid)           | [["x","."]]           | [["x","x"]] | [["x."]]      | ["xx"]
+            void fill(char[][] grid)           | [["x","."]]           | [["x","x"]] | [[["x","."]]] | [["x","x"]]
             char first(List<Character> values) | ['a','b']             | 'a'         | [["a","b"]]   | "a"
             """)
     void charactersAreReadAndSurviveAnEdit(String signature, String input, String output, String test, String answer) {
@@ -141,7 +150,8 @@ class TypedExamplesTest {
         assertThat(problem.statement())
                 .contains("```\ndef twice(n):\n    if n:\n\n        return n\n```", "2\\*n\\*m is **small** and `a_b`")
                 .doesNotContain("Kim", "Alex", "Initech");
-        assertThat(PastedStatement.of("Hi all!\n\n# [1. Two Sum](https://example.com)\nText.").title())
+        assertThat(PastedStatement.of("Hi all!\n\n# [1. Two Sum](https://example.com)\nText.")
+                        .title())
                 .contains("1. Two Sum");
     }
 
