@@ -3,6 +3,8 @@ package onsite.browser;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.FilePayload;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -12,6 +14,10 @@ import org.junit.jupiter.api.io.TempDir;
 @ExtendWith(Stage.class)
 final class ResumeTest {
     private static final String LINE = "Cut the checkout's p99 latency from 900 ms to 200 ms.";
+
+    private static FilePayload file(String text) {
+        return new FilePayload("resume", "application/octet-stream", text.getBytes(StandardCharsets.UTF_8));
+    }
 
     @Test
     void aResumeLeadsToADebrief(Stage stage, @TempDir Path home) {
@@ -23,6 +29,11 @@ final class ResumeTest {
             assertThat(page.locator("#question-form")).containsText("Draft saved");
             page.reload();
             assertThat(page.getByLabel("Your question")).hasValue(question);
+
+            page.getByLabel("Or choose a file").setInputFiles(file("%PDF-1.7"));
+            assertThat(page.locator("#file-status")).containsText("damaged");
+            page.getByLabel("Or choose a file").setInputFiles(file(LINE));
+            assertThat(page.getByLabel("Your résumé")).hasValue(LINE);
 
             page.getByLabel("Your résumé").fill("Robin Example\n• " + LINE + "\n• Moved the ledger to PostgreSQL.");
             visit.button("Continue").click();

@@ -11,28 +11,88 @@ final class ResumeLines {
     /// Shorter lines are headings, names and addresses.
     private static final int WORDS_MIN = 3;
 
-    private static final Pattern BULLET = Pattern.compile("^[-*•◦▪●·–‣\\uF0B7]\\s*");
+    private static final Pattern BULLET = Pattern.compile("^[-*•◦▪●·–‣■○➢➤►✓❖\\p{Co}]\\s*");
 
     private static final Pattern EMAIL = Pattern.compile("\\w@[\\w-]+\\.\\w");
 
+    /// No sentence ends like this.
+    private static final Pattern UNFINISHED = Pattern.compile(
+            "(?:[,&(/]|\\w-| (?:an?|the|and|or|of|to|in|on|at|by|for|from|with|into|across|via|using|including"
+                    + "|as|that|which|than|between|through|while|our|its|their))$");
+
+    /// A section's name, or a job with its dates.
+    private static final Pattern HEADING = Pattern.compile(
+            "^[\\p{Lu} &]{6,}$|:$| \\| |\\b(?:19|20)\\d\\d ?(?:[-–—]|to) ?(?:\\w+\\.? )?(?:\\d{4}|(?i:present|now))");
+
+    private static final Pattern LOWER_CASE_WORD = Pattern.compile(" \\p{Ll}{4}");
+
+    /// No column is narrower, in characters.
+    private static final int WRAPPED_LENGTH_MIN = 40;
+
+    private static final int NEARBY = 4;
+
     private ResumeLines() {}
 
-    /// In order, without their bullets. A PDF breaks a long bullet, so a line that starts in lower case or with a
-    /// digit continues an unfinished one.
+    /// In order, without their bullets. A bullet that was wrapped is whole again.
     static List<String> of(String resume) {
+        List<String> raw = resume.lines().toList();
+        List<String> tidy = raw.stream().map(ResumeLines::tidy).toList();
         List<String> lines = new ArrayList<>();
-        boolean isOpen = false;
-        for (String line : resume.lines().map(ResumeLines::tidy).toList()) {
-            boolean isBullet = BULLET.matcher(line).find();
-            if (isOpen && !isBullet && !line.isEmpty() && !Character.isUpperCase(line.charAt(0))) {
-                lines.add(lines.removeLast() + " " + line);
+        int bullet = -1;
+        for (int i = 0; i < tidy.size(); i++) {
+            String line = tidy.get(i);
+            if (bullet >= 0 && continues(tidy, i, indent(raw.get(i)) > indent(raw.get(bullet)))) {
+                String start = lines.removeLast();
+                lines.add((start.matches(".*\\w-") ? start + line : start + " " + line).strip());
             } else {
                 lines.add(withoutBullet(line));
-                isOpen = isBullet;
+                bullet = isBullet(line) ? i : -1;
             }
-            isOpen &= !line.endsWith(".");
         }
         return lines.stream().filter(ResumeLines::isClaim).distinct().toList();
+    }
+
+    /// Whether a line belongs to the bullet above it.
+    private static boolean continues(List<String> lines, int index, boolean isIndented) {
+        String line = lines.get(index);
+        String above = withoutBullet(lines.get(index - 1));
+        if (line.isEmpty() || isBullet(line) || EMAIL.matcher(line).find()) {
+            return false;
+        }
+        if (above.isEmpty() || UNFINISHED.matcher(above).find()) {
+            return true;
+        }
+        boolean hasEnded = above.endsWith(".");
+        if (!hasEnded && Character.isLowerCase(line.charAt(0))) {
+            return true;
+        }
+        if (HEADING.matcher(line).find()) {
+            return false;
+        }
+        if (hasEnded) {
+            return isIndented;
+        }
+        return isIndented || !Character.isUpperCase(line.charAt(0)) || wasWrapped(lines, index);
+    }
+
+    /// Whether the line above is about as long as the longest nearby, and this one reads like the rest of a sentence.
+    private static boolean wasWrapped(List<String> lines, int index) {
+        int widest = lines.subList(Math.max(0, index - NEARBY), Math.min(lines.size(), index + NEARBY)).stream()
+                .mapToInt(String::length)
+                .max()
+                .orElseThrow();
+        String line = lines.get(index);
+        int needed = lines.get(index - 1).length() + 1 + line.split(" ", 2)[0].length();
+        return needed >= Math.max(WRAPPED_LENGTH_MIN, 0.85 * widest)
+                && (line.endsWith(".") || LOWER_CASE_WORD.matcher(line).find());
+    }
+
+    private static boolean isBullet(String line) {
+        return BULLET.matcher(line).find();
+    }
+
+    private static int indent(String line) {
+        return line.length() - line.stripLeading().length();
     }
 
     /// Whether a tidy line could be a claim. One with an email address has contact details.

@@ -9,11 +9,13 @@ import java.util.Optional;
 import onsite.app.platform.answers.QuestionFinder;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
+import onsite.app.platform.files.Documents;
 import onsite.app.platform.html.Form;
 import onsite.app.platform.modelclient.LanguageModelClient;
 import onsite.app.platform.modelclient.LlmEndpoint;
 import onsite.app.platform.registry.PastedQuestion;
 import onsite.app.platform.store.JournalEntry;
+import onsite.app.platform.web.FileUpload;
 import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.app.platform.web.Routes;
@@ -59,6 +61,7 @@ public final class ResumePages implements Routes {
         routes.get(PATH, app.withUser((user, context) -> showSaved(user, context, List.of())));
         routes.get(SENT, app.withUser(this::showSent));
         routes.post(PATH, app.withUser(this::preview));
+        routes.post(PATH + "/file", context -> FileUpload.sendText(context, Documents.SIZE, Documents::read));
         routes.post(PATH + "/send", app.withUser(this::send));
         routes.post(PATH + "/wait", app.withUser(this::await));
     }

@@ -1,7 +1,8 @@
+@import onsite.app.platform.files.Documents
 @import onsite.app.platform.store.erasure.Erasable
 @param onsite.app.platform.web.PageLayout chrome
 @param onsite.app.exercises.questions.PastedQuestionPages.New view
-@template.platform.web.layout(chrome = chrome, content = @`
+@template.platform.web.layout(chrome = chrome, script = "resume.js", content = @`
 <div class="page narrow sections">
   <header>
     <p class="trail"><a href="/questions">Questions</a></p>
@@ -41,6 +42,12 @@
         label = "Your résumé",
         hint = "Onsite saves only the lines that you'll be asked about. Nothing goes to a language model until you confirm it.",
         rows = 6)
+    <div class="field" hidden>
+      <label for="resume-file">Or choose a file</label>
+      <input type="file" id="resume-file" accept=".pdf,.docx,.txt,.md" aria-describedby="resume-file-about">
+      <p class="hint-line" id="resume-file-about">PDF, DOCX or text: ${Documents.LIMITS}. Onsite doesn't keep the file.</p>
+      @template.platform.web.file-status(address = "/paste/resume/file", limit = Documents.SIZE)
+    </div>
     <div class="row">
       <button>Continue</button>
       @if(view.hasResume())<a href="/paste/resume">Use the lines you've saved</a>@endif

@@ -32,6 +32,30 @@ class ResumeLinesTest {
     }
 
     @Test
+    void aWrappedBulletMayGoOnWithACapitalButNotWithTheNextJob() {
+        String resume = """
+            • Moved the order pipeline from nightly batches to
+            Kafka and Flink, which cut the delay from 9 hours to 2 minutes
+            • Led four engineers in splitting the company's largest billing
+            PostgreSQL database without downtime
+            • Wrote the runbooks that the whole support team still follows
+            Backend engineer at Acme, 2019 to 2022
+            • Ran the reading group.
+              It met weekly.
+            """;
+
+        assertThat(ResumeLines.of(resume))
+                .containsExactly(
+                        "Moved the order pipeline from nightly batches to Kafka and Flink, which cut the delay from"
+                                + " 9 hours to 2 minutes",
+                        "Led four engineers in splitting the company's largest billing PostgreSQL database without"
+                                + " downtime",
+                        "Wrote the runbooks that the whole support team still follows",
+                        "Backend engineer at Acme, 2019 to 2022",
+                        "Ran the reading group. It met weekly.");
+    }
+
+    @Test
     void everyLineOfAnyTextCanBeStored() {
         var random = new Random(1);
         List<String> parts =
