@@ -26,6 +26,7 @@
         <exclusion><groupId>io.opentelemetry</groupId><artifactId>*</artifactId></exclusion>
       </exclusions>
     </dependency>
+    <dependency><groupId>org.dhatim</groupId><artifactId>fastexcel</artifactId><version>0.20.4</version><scope>test</scope></dependency>
   </dependencies>
   <build>
     <plugins>

@@ -112,6 +112,7 @@ byId("importing").addEventListener("input", ({ target }) => {
 document.addEventListener("change", ({ target }) => {
   const field = /** @type {HTMLInputElement} */ (target);
   if (!field.dataset.key || !field.closest("#imported")) return;
+  if (field.dataset.key === "sheet") answers.clear(); // they were about another table
   if (field.type === "checkbox") answers.set(field.dataset.key, field.checked ? "" : "skip");
   else answers.set(field.dataset.key, field.value);
   send(false, field.id);

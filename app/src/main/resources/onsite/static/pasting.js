@@ -1,5 +1,6 @@
 // Puts a chosen file into the text area, in whatever encoding a spreadsheet saved it, and keeps the preview up to date.
 import { takeParts } from "./page.js";
+import { forgetFile, isOfficeFile, readFile } from "./shared/file-text.js";
 
 function decode(bytes) {
   if ((bytes[0] === 0xff && bytes[1] === 0xfe) || (bytes[0] !== 0 && bytes[1] === 0)) return new TextDecoder("utf-16le").decode(bytes);
@@ -42,11 +43,19 @@ async function refresh() {
   }
 }
 
+function take(table) {
+  byId("table").value = table;
+  byId("preview").replaceChildren(); // its choices were about another table
+}
+
 file.closest(".field").hidden = false;
 file.addEventListener("change", async () => {
-  if (file.files.length === 0 || !fits(file.files[0])) return;
-  byId("table").value = decode(new Uint8Array(await file.files[0].arrayBuffer()));
-  byId("preview").replaceChildren(); // its choices were about another table
+  const [chosen] = file.files;
+  if (!chosen) return;
+  forgetFile(byId("file-status"));
+  complain("");
+  if (await isOfficeFile(chosen)) await readFile(chosen, byId("file-status"), take);
+  else if (fits(chosen)) take(decode(new Uint8Array(await chosen.arrayBuffer())));
 });
 form.addEventListener("change", (event) => {
   if (event.target.matches("select")) refresh();

@@ -1,5 +1,6 @@
 // Copies a chosen file into the list's text field, where people can check it before they save.
 import { byId } from "../shared/dom.js";
+import { forgetFile, isOfficeFile, readFile } from "../shared/file-text.js";
 
 /** @param {string} id */
 const field = (id) => /** @type {HTMLInputElement} */ (byId(id));
@@ -20,12 +21,22 @@ document.addEventListener("input", ({ target }) => {
 document.addEventListener("change", async ({ target }) => {
   const chosen = target === field("list-file") && field("list-file").files?.[0];
   if (!chosen) return;
-  const content = decode(new Uint8Array(await chosen.arrayBuffer()));
-  const isBinary = content.includes("\0");
-  document.getElementById("list-file-trouble")?.toggleAttribute("hidden", !isBinary);
-  if (isBinary) return;
   const [text, name] = [field("list-text"), field("name")];
-  text.value = [text.value.trim(), content].filter(Boolean).join("\n");
-  name.value ||= chosen.name.replace(/\.\w+$/, "");
-  text.dispatchEvent(new Event("input", { bubbles: true }));
+  let added = "";
+  /** Another sheet of the same file replaces the one before. @param {string} content */
+  const take = (content) => {
+    text.value = [text.value.replace(added, "").trim(), content].filter(Boolean).join("\n");
+    added = content;
+    name.value ||= chosen.name.replace(/\.\w+$/, "");
+    text.dispatchEvent(new Event("input", { bubbles: true }));
+  };
+  forgetFile(byId("file-status"));
+  byId("list-file-trouble").hidden = true;
+  if (await isOfficeFile(chosen)) {
+    await readFile(chosen, byId("file-status"), take);
+    return;
+  }
+  const content = decode(new Uint8Array(await chosen.arrayBuffer()));
+  if (content.includes("\0")) byId("list-file-trouble").hidden = false;
+  else take(content);
 });

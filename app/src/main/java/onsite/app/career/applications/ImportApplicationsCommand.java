@@ -1,8 +1,10 @@
 package onsite.app.career.applications;
 
+import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Instant;
@@ -22,11 +24,11 @@ import onsite.app.career.applications.ApplicationImport.ReadColumn;
 import onsite.app.career.applications.ApplicationImport.ReadStatus;
 import onsite.app.platform.command.CommandContext;
 import onsite.app.platform.command.InputFile;
+import onsite.app.platform.files.Spreadsheets;
 import onsite.app.platform.store.Store;
 import onsite.app.platform.text.BadInputException;
 import onsite.app.platform.text.ExitCode;
 import onsite.app.platform.text.ImportDateParser;
-import onsite.app.platform.text.TextFileDecoder;
 import onsite.app.platform.text.TextLayout;
 import onsite.catalog.text.ErrorText;
 import onsite.exercise.KebabCaseEnum;
@@ -37,7 +39,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "applications",
         description = {
-            "Adds job applications from a CSV file.",
+            "Adds job applications from a CSV or XLSX file.",
             "Shows how it read the file, and asks before it adds anything. In a script, it adds the"
                     + " lines that are clear, names the others, and then exits with 2."
         })
@@ -70,6 +72,9 @@ public final class ImportApplicationsCommand implements Callable<Integer> {
     @Option(names = "--no-header", description = "the first line is an application")
     private boolean noHeader;
 
+    @Option(names = "--sheet", paramLabel = "NAME", description = Spreadsheets.SHEET_OPTION)
+    private String sheet = "";
+
     @Option(names = "--dry-run", description = "only show how Onsite reads the file")
     private boolean dryRun;
 
@@ -88,10 +93,20 @@ public final class ImportApplicationsCommand implements Callable<Integer> {
         if (noHeader) {
             overrides.firstRowIsData();
         }
-        text = TextFileDecoder.decode(InputFile.read(file, ApplicationImport.SIZE));
+        text = readFile();
         columns.forEach(this::setColumn);
         statuses.forEach(this::setStatus);
         return importText();
+    }
+
+    private String readFile() {
+        try (InputStream source = Files.newInputStream(file)) {
+            return ApplicationImport.SIZE
+                    .readText(InputFile.withTableAsText(source, file, sheet, err))
+                    .orElseThrow(() -> new BadInputException(ApplicationImport.SIZE.refusal(file.toString())));
+        } catch (IOException e) {
+            throw InputFile.unreadable(file, e);
+        }
     }
 
     /// Imports a table that `onsite import` has recognized.

@@ -14,7 +14,7 @@
   </ul>
   <p><a href="${attach}">Use another list</a></p>
   @else
-  <p>Have a list of what ${view.application().company()} asks? Paste it or choose a CSV file, and your plan starts with those problems.</p>
+  <p>Have a list of what ${view.application().company()} asks? Paste it or choose a CSV or XLSX file, and your plan starts with those problems.</p>
   <p><a class="button" href="${attach}">Attach a list</a></p>
   @endif
 </section>

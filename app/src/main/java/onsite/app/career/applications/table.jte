@@ -1,5 +1,6 @@
 @import java.util.Locale
 @import onsite.app.career.applications.ApplicationImport
+@import onsite.app.platform.files.Spreadsheets
 @import onsite.app.platform.web.PageLayout
 @param PageLayout chrome
 @param onsite.app.career.applications.ApplicationImportPages.View view
@@ -9,7 +10,7 @@
     <p class="trail"><a href="/applications">Applications</a></p>
     <h1>Import applications</h1>
     <p class="lead">
-      Paste the rows of a spreadsheet or a Markdown table, or choose a CSV file from LinkedIn, Huntr, Simplify or
+      Paste the rows of a spreadsheet or a Markdown table, or choose a CSV or XLSX file from LinkedIn, Huntr, Simplify or
       Notion.
     </p>
   </header>
@@ -40,8 +41,9 @@ ${view.table()}</textarea>
     </div>
     <div class="field" hidden>
       <label for="file">Or choose a file</label>
-      <input type="file" id="file" accept=".csv,.tsv,.txt,.md" data-bytes-max="${ApplicationImport.SIZE.bytes()}"
+      <input type="file" id="file" accept=".csv,.xlsx,.tsv,.txt,.md" data-bytes-max="${ApplicationImport.SIZE.bytes()}"
         data-too-large="${ApplicationImport.SIZE.refusal("This")}">
+      @template.platform.web.file-status(address = "/import/spreadsheet", limit = Spreadsheets.SIZE)
     </div>
     <p class="complaint" id="trouble" role="alert" hidden></p>
     <div class="row">

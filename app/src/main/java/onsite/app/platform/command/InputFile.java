@@ -1,11 +1,14 @@
 package onsite.app.platform.command;
 
+import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import onsite.app.platform.files.Spreadsheets;
 import onsite.app.platform.text.BadInputException;
 import onsite.app.platform.text.SizeLimit;
 
@@ -24,6 +27,18 @@ public final class InputFile {
         } catch (IOException e) {
             throw unreadable(file, e);
         }
+    }
+
+    /// The stream itself, or its table if it's a spreadsheet. Prints which sheets that leaves out.
+    ///
+    /// @param sheet its name; empty for the largest
+    public static BufferedInputStream withTableAsText(InputStream in, Path file, String sheet, PrintStream err)
+            throws IOException {
+        return Spreadsheets.asText(new BufferedInputStream(in), file.toString(), sheet, table -> {
+            if (!table.note().isEmpty()) {
+                err.println(table.noteForTerminal());
+            }
+        });
     }
 
     public static BadInputException unreadable(Path file, IOException e) {

@@ -1,12 +1,12 @@
 package onsite.app.study.cards;
 
-import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import onsite.app.platform.command.CommandContext;
 import onsite.app.platform.command.InputFile;
+import onsite.app.platform.files.Spreadsheets;
 import onsite.app.platform.store.Store;
 import onsite.app.platform.text.BadInputException;
 import onsite.app.platform.text.ExitCode;
@@ -14,14 +14,18 @@ import onsite.app.study.anki.AnkiImport;
 import onsite.app.study.anki.CardImport;
 import onsite.catalog.Decks;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "import", description = "Adds cards from Anki. Skips what's already here.")
+@Command(name = "import", description = "Adds cards from Anki, CSV or XLSX. Skips what's already here.")
 public final class CardsImportCommand implements Callable<Integer> {
     private final CommandContext context;
 
     @Parameters(paramLabel = "FILE", description = AnkiImport.LIMITS)
     private Path file = Path.of("");
+
+    @Option(names = "--sheet", paramLabel = "NAME", description = Spreadsheets.SHEET_OPTION)
+    private String sheet = "";
 
     public CardsImportCommand(CommandContext context) {
         this.context = context;
@@ -29,7 +33,8 @@ public final class CardsImportCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        try (var in = new BufferedInputStream(Files.newInputStream(file));
+        try (var source = Files.newInputStream(file);
+                var in = InputFile.withTableAsText(source, file, sheet, context.err());
                 Store store = context.openStore()) {
             var cards = AnkiImport.read(in, file.toString(), Decks.read(context.content()));
             new CardImport(cards, file.toString(), store.journal())

@@ -15,6 +15,7 @@ import onsite.app.career.applications.ApplicationImport;
 import onsite.app.career.applications.ImportApplicationsCommand;
 import onsite.app.platform.command.CommandContext;
 import onsite.app.platform.command.InputFile;
+import onsite.app.platform.files.Spreadsheets;
 import onsite.app.platform.rounds.ImportedRoundValidator;
 import onsite.app.platform.store.Store;
 import onsite.app.platform.store.erasure.Erasable;
@@ -92,6 +93,9 @@ public final class ImportCommand implements Runnable {
             description = "when you solved the problems that have no date (default: six months ago)")
     private String date = "";
 
+    @Option(names = "--sheet", paramLabel = "NAME", description = Spreadsheets.SHEET_OPTION)
+    private String sheet = "";
+
     public ImportCommand(CommandContext context) {
         this.context = context;
     }
@@ -165,7 +169,8 @@ public final class ImportCommand implements Runnable {
     }
 
     private void importFile(ImportDialog dialog) throws IOException, InterruptedException {
-        try (var in = new BufferedInputStream(isStandardInput() ? System.in : Files.newInputStream(file))) {
+        try (InputStream source = isStandardInput() ? System.in : Files.newInputStream(file)) {
+            BufferedInputStream in = InputFile.withTableAsText(source, file, sheet, context.err());
             switch (kindOf(in, dialog)) {
                 case EXPORT -> importExport(in, dialog);
                 case CARDS -> importCards(in, dialog);

@@ -20,6 +20,7 @@ import java.util.Optional;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.PerPersonCache;
 import onsite.app.platform.context.UserContext;
+import onsite.app.platform.files.Spreadsheets;
 import onsite.app.platform.registry.PersonalList;
 import onsite.app.platform.store.DatabaseDownException;
 import onsite.app.platform.store.DiskFullException;
@@ -37,6 +38,7 @@ import onsite.app.platform.text.RefusalException;
 import onsite.app.platform.text.RefusalReason;
 import onsite.app.platform.text.Refusals;
 import onsite.app.platform.text.SizeLimit;
+import onsite.app.platform.web.FileUpload;
 import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.app.platform.web.RequestBody;
@@ -83,7 +85,14 @@ public final class ImportPages implements Routes {
                         context,
                         RequestBody.json(context, (int) FOLDER_SIZE.bytes()),
                         request -> request.folder(inGroup(context))));
+        routes.post("/import/spreadsheet", ImportPages::sendTable);
         routes.post("/import/undo", this::undo);
+    }
+
+    /// For the pages that take a table in a text field.
+    private static void sendTable(Context context) {
+        String sheet = FormParams.query(context, "sheet").orElse("");
+        FileUpload.sendText(context, Spreadsheets.SIZE, file -> Spreadsheets.read(file, sheet));
     }
 
     private ImportView.Outcome prefilled(Context context) {
@@ -163,7 +172,7 @@ public final class ImportPages implements Routes {
             outcome = new ImportView.Refused(String.valueOf(e.getMessage()));
         }
         boolean isDone = outcome instanceof ImportView.Added || outcome instanceof ImportView.Merged;
-        show(context, outcome, isDone ? List.of() : request.questions());
+        show(context, outcome, isDone ? List.of() : request.questions(), request.note());
     }
 
     private void undo(Context context) {
@@ -182,6 +191,10 @@ public final class ImportPages implements Routes {
     }
 
     private void show(Context context, ImportView.Outcome outcome, List<ImportQuestion> questions) {
+        show(context, outcome, questions, "");
+    }
+
+    private void show(Context context, ImportView.Outcome outcome, List<ImportQuestion> questions, String note) {
         Journal journal = app.user(context).journal();
         List<ImportReceipt> receipts = journal.imports().current();
         List<ImportView.Earlier> earlier = receipts.stream()
@@ -201,6 +214,6 @@ public final class ImportPages implements Routes {
                 "study/imports/import",
                 "Import your data",
                 Section.NONE,
-                new ImportView(outcome, questions, limit, earlier, undone, verdicts));
+                new ImportView(outcome, questions, note, limit, earlier, undone, verdicts));
     }
 }

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import onsite.app.career.applications.ApplicationImport;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
+import onsite.app.platform.files.Spreadsheets;
 import onsite.app.platform.rounds.ImportedRoundValidator;
 import onsite.app.platform.store.export.ExportArchive;
 import onsite.app.platform.text.BadInputException;
@@ -43,6 +44,8 @@ final class ImportRequest {
     private final Runnable requireJudge;
     private final ImportAnswers answers;
     private Optional<ImportQuestion> kindQuestion = Optional.empty();
+    private Optional<ImportQuestion> sheetQuestion = Optional.empty();
+    private String note = "";
 
     /// @param options `confirmed`, `date` and `answers`; each may be missing
     /// @param requireJudge throws if no code may run
@@ -61,8 +64,26 @@ final class ImportRequest {
     }
 
     List<ImportQuestion> questions() {
-        return Stream.concat(kindQuestion.stream(), answers.questions().stream())
+        return Stream.of(sheetQuestion.stream(), kindQuestion.stream(), answers.questions().stream())
+                .flatMap(questions -> questions)
                 .toList();
+    }
+
+    /// What was left out of a spreadsheet; may be empty.
+    String note() {
+        return note;
+    }
+
+    private BufferedInputStream withTableAsText(BufferedInputStream in, String name) throws IOException {
+        return Spreadsheets.asText(in, name, options.path("answers").path("sheet").asText(), table -> {
+            note = table.note();
+            List<ImportQuestion.Choice> choices = table.sheets().stream()
+                    .map(sheet -> new ImportQuestion.Choice(sheet, sheet))
+                    .toList();
+            sheetQuestion = table.sheets().stream()
+                    .findFirst()
+                    .map(read -> new ImportQuestion("sheet", "Which sheet is it?", choices, Optional.of(read)));
+        });
     }
 
     private boolean isConfirmed() {
@@ -72,7 +93,8 @@ final class ImportRequest {
     /// Reads a file or pasted text from the page.
     ///
     /// @param replaced the keys of an export's differences to replace
-    ImportView.Outcome file(BufferedInputStream in, String name, List<String> replaced) throws IOException {
+    ImportView.Outcome file(BufferedInputStream upload, String name, List<String> replaced) throws IOException {
+        BufferedInputStream in = withTableAsText(upload, name);
         List<ImportKind> candidates = ImportKind.candidates(in, name, this::historyReader);
         Optional<ImportKind> kind = KebabCaseEnum.of(
                 ImportKind.class, options.path("answers").path("kind").asText());
@@ -93,6 +115,9 @@ final class ImportRequest {
 
     /// A script's export or cards are added at once.
     ImportView.Outcome fileFromScript(BufferedInputStream in, String name, List<String> replaced) throws IOException {
+        if (Spreadsheets.recognizes(in, name)) {
+            return file(in, name, replaced);
+        }
         if (!AnkiImport.recognizes(in, name)) {
             return export(in, name, replaced, true);
         }

@@ -10,6 +10,7 @@ import onsite.app.study.importpreview.ImportQuestion;
 
 /// The page for imports.
 ///
+/// @param note what was left out of a spreadsheet; may be empty
 /// @param limit for an export
 /// @param earlier the imports that can be undone, newest first
 /// @param undone those that can be erased, newest first
@@ -17,6 +18,7 @@ import onsite.app.study.importpreview.ImportQuestion;
 public record ImportView(
         Outcome outcome,
         List<ImportQuestion> questions,
+        String note,
         SizeLimit limit,
         List<Earlier> earlier,
         List<Earlier> undone,

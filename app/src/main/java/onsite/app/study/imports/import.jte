@@ -1,3 +1,4 @@
+@import onsite.app.platform.files.Spreadsheets
 @import onsite.app.study.anki.AnkiImport
 @import onsite.app.study.historyimport.SolutionFolder
 @import onsite.app.study.imports.ImportPages
@@ -18,7 +19,7 @@
       <input type="file" id="file" aria-describedby="limits"
         data-bytes-max="${view.limit().bytes()}" data-too-large="${view.limit().refusal("This file")}"
         data-package-bytes-max="${AnkiImport.PACKAGE.bytes()}" data-package-too-large="${AnkiImport.PACKAGE.refusal("This file")}">
-      <p class="hint-line" id="limits">A list or a CSV file. From Onsite, up to ${view.limit().words()}. From Anki, ${AnkiImport.LIMITS}.</p>
+      <p class="hint-line" id="limits">A list, a CSV file, or an XLSX file of ${Spreadsheets.LIMITS}. From Onsite, up to ${view.limit().words()}. From Anki, ${AnkiImport.LIMITS}.</p>
       @if(inGroup)<p class="hint-line">On your own computer, <code>./onsite export onsite.json</code> turns your data folder into such a file.</p>@endif
     </div>
     <div class="field">
@@ -54,6 +55,7 @@
     @elseif(view.outcome() instanceof ImportView.Previewed previewed)
     <div class="notice" role="status">@for(var sentence : previewed.preview().summary())<p>${sentence}</p>@endfor</div>
     @endif
+    @if(!view.note().isEmpty())<p class="notice warn" id="sheets">${view.note()}</p>@endif
     @if(!view.open().isEmpty())
     <h2>Questions</h2>
     <p class="hint-line">Onsite leaves out whatever you don't answer.</p>

@@ -1,3 +1,4 @@
+@import onsite.app.platform.files.Spreadsheets
 @import onsite.app.platform.registry.PersonalList
 @import onsite.app.study.lists.PersonalListForm
 @param onsite.app.platform.web.PageLayout chrome
@@ -25,8 +26,9 @@
   </div>
   <div class="field">
     <label for="list-file">Or import a file</label>
-    <input type="file" id="list-file" accept=".csv,.tsv,.txt,.md">
-    <p id="list-file-trouble" class="complaint" role="alert" hidden>That isn't a text file. Save it as CSV first.</p>
+    <input type="file" id="list-file" accept=".csv,.xlsx,.tsv,.txt,.md">
+    <p id="list-file-trouble" class="complaint" role="alert" hidden>That isn't a text or XLSX file. Save it as CSV first.</p>
+    @template.platform.web.file-status(address = "/import/spreadsheet", limit = Spreadsheets.SIZE)
   </div>
   @template.platform.web.form-draft(chrome = chrome, name = draft, form = "list-form", noun = "list")
   <div class="row"><button>Save list</button></div>
