@@ -31,13 +31,12 @@ final class CellText {
     private CellText() {}
 
     static String of(Cell cell, boolean isFrom1904) {
-        String text =
-                switch (cell.getValue()) {
-                    case null -> "";
-                    case Boolean value -> value ? "TRUE" : "FALSE";
-                    case BigDecimal value -> number(value.doubleValue(), format(cell), isFrom1904);
-                    case Object value -> value.toString();
-                };
+        String text = switch (cell.getValue()) {
+            case null -> "";
+            case Boolean value -> value ? "TRUE" : "FALSE";
+            case BigDecimal value -> number(value.doubleValue(), format(cell), isFrom1904);
+            case Object value -> value.toString();
+        };
         return ESCAPE.matcher(text)
                 .replaceAll(escape -> "\\" + (char) Integer.parseInt(escape.group(1), 16))
                 .replaceAll("[\\p{Cntrl}&&[^\\t\\n]]", "")

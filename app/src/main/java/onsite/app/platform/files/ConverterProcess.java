@@ -16,7 +16,7 @@ import onsite.app.platform.text.BadInputException;
 /// and only a process can be stopped then. The file goes through a pipe, so it's never on disk. Thread-safe.
 final class ConverterProcess {
 
-    static final Duration TIME_MAX = Duration.ofSeconds(15);
+    static final Duration TIME_MAX = Duration.ofSeconds(30);
 
     /// The exit code of `-XX:+ExitOnOutOfMemoryError`.
     private static final int OUT_OF_MEMORY = 3;

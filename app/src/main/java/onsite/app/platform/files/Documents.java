@@ -17,15 +17,14 @@ public final class Documents {
 
     /// @throws BadInputException if the file has no text, or is damaged, encrypted or past a limit
     public static FileText read(byte[] file) {
-        FileText read =
-                switch (Signature.of(file)) {
-                    case PDF -> ConverterProcess.run(Converter.Format.PDF, file, "");
-                    case ZIP -> ConverterProcess.run(Converter.Format.DOCX, file, "");
-                    case COMPOUND ->
-                        throw new BadInputException("This file has a password, or is in Word's old DOC format."
-                                + " Save it as DOCX or PDF, without a password.");
-                    case OTHER -> plain(file);
-                };
+        FileText read = switch (Signature.of(file)) {
+            case PDF -> ConverterProcess.run(Converter.Format.PDF, file, "");
+            case ZIP -> ConverterProcess.run(Converter.Format.DOCX, file, "");
+            case COMPOUND ->
+                throw new BadInputException("This file has a password, or is in Word's old DOC format."
+                        + " Save it as DOCX or PDF, without a password.");
+            case OTHER -> plain(file);
+        };
         if (read.text().isBlank()) {
             throw new BadInputException(
                     "This file has no text. If it's a scan or a picture, paste or type the text instead.");

@@ -57,7 +57,8 @@ final class PdfLayout {
         }
 
         String text() {
-            String text = words.stream().skip(hasBullet() ? 1 : 0).map(Word::text).collect(Collectors.joining(" "));
+            String text =
+                    words.stream().skip(hasBullet() ? 1 : 0).map(Word::text).collect(Collectors.joining(" "));
             return hasBullet() ? "• " + text : text;
         }
     }
@@ -109,7 +110,8 @@ final class PdfLayout {
     /// From top to bottom.
     private static List<Line> lines(List<Word> words) {
         List<Line> lines = new ArrayList<>();
-        for (Word word : words.stream().sorted(Comparator.comparingDouble(Word::left)).toList()) {
+        for (Word word :
+                words.stream().sorted(Comparator.comparingDouble(Word::left)).toList()) {
             lines.reversed().stream()
                     .filter(line -> line.isFollowedBy(word))
                     .findFirst()

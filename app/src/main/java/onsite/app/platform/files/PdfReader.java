@@ -9,12 +9,17 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.zip.InflaterInputStream;
 import onsite.app.platform.files.PdfLayout.Word;
 import onsite.app.platform.text.BadInputException;
 import org.apache.fontbox.FontBoxFont;
 import org.apache.fontbox.ttf.TTFParser;
 import org.apache.fontbox.ttf.TrueTypeFont;
 import org.apache.pdfbox.Loader;
+import org.apache.pdfbox.cos.COSDocument;
+import org.apache.pdfbox.cos.COSName;
+import org.apache.pdfbox.cos.COSObjectKey;
+import org.apache.pdfbox.cos.COSStream;
 import org.apache.pdfbox.io.RandomAccessReadBuffer;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.pdmodel.encryption.InvalidPasswordException;
@@ -33,6 +38,8 @@ final class PdfReader extends PDFTextStripper {
     /// A page with fewer has at most a page number, or a scanner's stamp.
     private static final int WORDS_MIN = 5;
 
+    private static final long UNPACKED_BYTES_MAX = 100_000_000;
+
     private final List<Word> words = new ArrayList<>();
     private int characters;
 
@@ -45,12 +52,41 @@ final class PdfReader extends PDFTextStripper {
                 throw new BadInputException(
                         "This PDF has more than 50 pages, which is the limit. Export only the pages that you need.");
             }
+            refuseBomb(document.getDocument());
             FileText read = new PdfReader().readPages(document, isComplete(file));
             Documents.requireLength(read.text().length());
             return read;
         } catch (InvalidPasswordException e) {
             throw new BadInputException("This PDF has a password. Save a copy without one, or paste its text.", e);
         }
+    }
+
+    /// Refuses the usual kind at once, rather than at the process's limits. Pictures are never unpacked.
+    private static void refuseBomb(COSDocument document) {
+        long left = UNPACKED_BYTES_MAX;
+        for (COSObjectKey key : List.copyOf(document.getXrefTable().keySet())) {
+            if (document.getObjectFromPool(key).getObject() instanceof COSStream stream
+                    && !COSName.IMAGE.equals(stream.getCOSName(COSName.SUBTYPE))) {
+                left -= inflatedLength(stream, left + 1);
+            }
+            if (left < 0) {
+                throw new BadInputException(
+                        "This PDF unpacks to more than 100 MB, which is the limit. " + Converter.Format.PDF.advice);
+            }
+        }
+    }
+
+    private static long inflatedLength(COSStream stream, long max) {
+        long length = 0;
+        try (var in = new InflaterInputStream(stream.createRawInputStream())) {
+            var buffer = new byte[1 << 14];
+            for (int read = in.read(buffer); read >= 0 && length < max; read = in.read(buffer)) {
+                length += read;
+            }
+        } catch (IOException _) {
+            // It isn't deflated, or it ends here.
+        }
+        return length;
     }
 
     /// PDFBox repairs what it can of a file that was cut off, without saying so.
@@ -101,7 +137,8 @@ final class PdfReader extends PDFTextStripper {
         List<TextPosition> word = new ArrayList<>();
         for (TextPosition glyph : glyphs) {
             boolean isSpace = glyph.getUnicode().replace('\u00a0', ' ').isBlank();
-            if (isSpace || (!word.isEmpty() && glyph.getXDirAdj() < word.getFirst().getXDirAdj())) {
+            if (isSpace
+                    || (!word.isEmpty() && glyph.getXDirAdj() < word.getFirst().getXDirAdj())) {
                 add(word);
             }
             if (!isSpace) {

@@ -50,6 +50,11 @@ final class SheetTable {
         }
     }
 
+    /// A template has empty check boxes in all its rows.
+    void dropUnusedRows() {
+        rows.values().removeIf(cells -> cells.stream().allMatch(cell -> cell.isEmpty() || cell.equals("FALSE")));
+    }
+
     int rowCount() {
         return rows.size();
     }

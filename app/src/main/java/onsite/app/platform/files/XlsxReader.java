@@ -110,8 +110,10 @@ final class XlsxReader {
         Map<String, String> targets = parts.targets("xl/workbook.xml");
         boolean isFrom1904 = parts.elements("xl/workbook.xml", "workbookPr").stream()
                 .anyMatch(settings -> settings.get("date1904").matches("1|true"));
+        boolean hasStyles = parts.elements("[Content_Types].xml", "Override").stream()
+                .anyMatch(part -> part.get("ContentType").endsWith(".styles+xml"));
         List<SheetTable> tables = new ArrayList<>();
-        try (var workbook = new ReadableWorkbook(parts.repacked(), new ReadingOptions(true, true))) {
+        try (var workbook = new ReadableWorkbook(parts.repacked(), new ReadingOptions(hasStyles, true))) {
             for (Sheet sheet : workbook.getSheets().toList()) {
                 String target = targets.getOrDefault(sheet.getId(), "");
                 if (target.contains("chartsheets/")) {
@@ -125,6 +127,7 @@ final class XlsxReader {
                             .filter(Objects::nonNull)
                             .forEach(cell -> add(cell, CellText.of(cell, isFrom1904), table)));
                 }
+                table.dropUnusedRows();
                 if (table.rowCount() > 0) {
                     addLinksAndSymbols(target.startsWith("/") ? target.substring(1) : "xl/" + target, table);
                     tables.add(table);

@@ -75,15 +75,16 @@ final class ImportRequest {
     }
 
     private BufferedInputStream withTableAsText(BufferedInputStream in, String name) throws IOException {
-        return Spreadsheets.asText(in, name, options.path("answers").path("sheet").asText(), table -> {
-            note = table.note();
-            List<ImportQuestion.Choice> choices = table.sheets().stream()
-                    .map(sheet -> new ImportQuestion.Choice(sheet, sheet))
-                    .toList();
-            sheetQuestion = table.sheets().stream()
-                    .findFirst()
-                    .map(read -> new ImportQuestion("sheet", "Which sheet is it?", choices, Optional.of(read)));
-        });
+        return Spreadsheets.asText(
+                in, name, options.path("answers").path("sheet").asText(), table -> {
+                    note = table.note();
+                    List<ImportQuestion.Choice> choices = table.sheets().stream()
+                            .map(sheet -> new ImportQuestion.Choice(sheet, sheet))
+                            .toList();
+                    sheetQuestion = table.sheets().stream()
+                            .findFirst()
+                            .map(read -> new ImportQuestion("sheet", "Which sheet is it?", choices, Optional.of(read)));
+                });
     }
 
     private boolean isConfirmed() {

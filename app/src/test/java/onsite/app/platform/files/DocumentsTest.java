@@ -9,8 +9,11 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.stream.IntStream;
+import java.util.zip.DeflaterOutputStream;
 import onsite.app.platform.files.SampleFiles.Text;
+import org.apache.pdfbox.cos.COSName;
 import org.apache.pdfbox.pdmodel.PDPage;
+import org.apache.pdfbox.pdmodel.common.PDStream;
 import org.apache.pdfbox.pdmodel.encryption.AccessPermission;
 import org.apache.pdfbox.pdmodel.encryption.StandardProtectionPolicy;
 import org.junit.jupiter.api.Test;
@@ -54,6 +57,23 @@ class DocumentsTest {
 
         assertThatThrownBy(() -> PdfReader.read(locked)).hasMessageContaining("has a password");
         assertThatThrownBy(() -> PdfReader.read(book)).hasMessageContaining("more than 50 pages");
+    }
+
+    @Test
+    void aPdfThatUnpacksToTooMuchIsRefused() throws Exception {
+        byte[] bomb = pdf(document -> {
+            var content = new PDStream(document);
+            try (var out = new DeflaterOutputStream(content.getCOSObject().createRawOutputStream())) {
+                var megabyte = new byte[1_000_000];
+                for (int i = 0; i < 101; i++) {
+                    out.write(megabyte);
+                }
+            }
+            content.getCOSObject().setItem(COSName.FILTER, COSName.FLATE_DECODE);
+            document.getPage(0).setContents(content);
+        });
+
+        assertThatThrownBy(() -> PdfReader.read(bomb)).hasMessageContaining("more than 100 MB");
     }
 
     @Test

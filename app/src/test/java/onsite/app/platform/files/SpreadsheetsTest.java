@@ -26,6 +26,7 @@ class SpreadsheetsTest {
             sheet.value(1, 2, LocalDate.of(2026, 3, 4));
             sheet.style(1, 2).format("dd/mm/yy").set();
             sheet.value(1, 3, true);
+            sheet.value(2, 3, false); // an unused row of a template
             sheet.style(1, 4).fontName("Wingdings").set();
             sheet.hyperlink(1, 5, new HyperLink("https://example.org/notes", "here"));
         });
