@@ -22,7 +22,7 @@ final class ResumeTest {
     @Test
     void aResumeLeadsToADebrief(Stage stage, @TempDir Path home) {
         try (Onsite onsite = Onsite.start(home);
-                Visit visit = stage.visit(onsite)) {
+                Visit visit = stage.visit(onsite).expectRefusals()) {
             Page page = visit.open("/paste").page();
             String question = "Given an array, return its sum.\n".repeat(625);
             page.getByLabel("Your question").fill(question);

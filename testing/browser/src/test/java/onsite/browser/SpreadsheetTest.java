@@ -31,7 +31,8 @@ final class SpreadsheetTest {
             assertThat(page.locator("#table")).hasValue("Company\nAcme\n");
             visit.seeNoBarrier("the sheets of a file");
 
-            visit.open("/lists").page().getByText("Add a list").click();
+            visit.open("/lists");
+            page.locator("details:has(#list-form)").evaluate("details => details.open = true");
             page.getByLabel("Or import a file").setInputFiles(workbook());
             visit.button("Read “Jobs” instead").click();
             assertThat(page.locator("#list-text")).hasValue("Company\nAcme\n");
