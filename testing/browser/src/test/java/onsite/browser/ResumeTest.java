@@ -3,6 +3,8 @@ package onsite.browser;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.FilePayload;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -13,16 +15,25 @@ import org.junit.jupiter.api.io.TempDir;
 final class ResumeTest {
     private static final String LINE = "Cut the checkout's p99 latency from 900 ms to 200 ms.";
 
+    private static FilePayload file(String text) {
+        return new FilePayload("resume", "application/octet-stream", text.getBytes(StandardCharsets.UTF_8));
+    }
+
     @Test
     void aResumeLeadsToADebrief(Stage stage, @TempDir Path home) {
         try (Onsite onsite = Onsite.start(home);
-                Visit visit = stage.visit(onsite)) {
+                Visit visit = stage.visit(onsite).expectRefusals()) {
             Page page = visit.open("/paste").page();
             String question = "Given an array, return its sum.\n".repeat(625);
             page.getByLabel("Your question").fill(question);
             assertThat(page.locator("#question-form")).containsText("Draft saved");
             page.reload();
             assertThat(page.getByLabel("Your question")).hasValue(question);
+
+            page.getByLabel("Or choose a file").setInputFiles(file("%PDF-1.7"));
+            assertThat(page.locator("#file-status")).containsText("damaged");
+            page.getByLabel("Or choose a file").setInputFiles(file(LINE));
+            assertThat(page.getByLabel("Your résumé")).hasValue(LINE);
 
             page.getByLabel("Your résumé").fill("Robin Example\n• " + LINE + "\n• Moved the ledger to PostgreSQL.");
             visit.button("Continue").click();
