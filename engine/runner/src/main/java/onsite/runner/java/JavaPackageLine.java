@@ -12,9 +12,10 @@ final class JavaPackageLine {
     private JavaPackageLine() {}
 
     /// Blanks a package line that javac or the JVM would refuse. Lines and columns don't change.
+    /// One of the JDK's own `java.` packages is no folder's name, so javac still refuses it.
     static String withoutUnusable(String source) {
         Matcher line = LINE.matcher(SourceBlanker.java(source));
-        if (!line.lookingAt() || isUsable(line.group(2).strip().replaceAll("\\s*\\.\\s*", "."))) {
+        if (!line.lookingAt() || stays(line.group(2).strip().replaceAll("\\s*\\.\\s*", "."))) {
             return source;
         }
         return source.substring(0, line.start(1))
@@ -22,10 +23,10 @@ final class JavaPackageLine {
                 + source.substring(line.end(1));
     }
 
-    private static boolean isUsable(String name) {
-        return SourceVersion.isName(name)
-                && !(name + ".").startsWith("java.")
-                && ModuleLayer.boot().modules().stream()
-                        .noneMatch(module -> module.getPackages().contains(name));
+    private static boolean stays(String name) {
+        boolean isReserved = (name + ".").startsWith("java.");
+        boolean isInJdk = ModuleLayer.boot().modules().stream()
+                .anyMatch(module -> module.getPackages().contains(name));
+        return isReserved ? isInJdk : SourceVersion.isName(name) && !isInJdk;
     }
 }
