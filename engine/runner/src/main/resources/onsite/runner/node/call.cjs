@@ -31,6 +31,12 @@ function long(value, longs) {
   throw new WrongShape(`a number can't hold ${value} exactly: declare the parameter as bigint, like the starter code`);
 }
 
+/** The string that an array of characters stands for. Anything else stays as it is. @param {any} letters */
+function joined(letters) {
+  const isText = Array.isArray(letters) && letters.every((each) => typeof each === "string" && [...each].length === 1);
+  return isText ? letters.join("") : letters;
+}
+
 /** @param {Signature} signature @param {Entry} entry @param {Reader} reader @returns {Test} */
 function functionTest({ methods: [method, back], answer }, entry, reader) {
   const values = method.parameters.map(({ type }, i) => {
@@ -57,6 +63,9 @@ function functionTest({ methods: [method, back], answer }, entry, reader) {
     if (position < 0 || answer.startsWith("node of ")) return encode((back ?? method).result, result);
     const { type } = method.parameters[position];
     const argument = values[position];
+    if (answer === name && entry.takesCharacters[position]) {
+      return encode(type, type === "string" ? joined(argument) : argument.map(joined));
+    }
     if (answer === name) return encode(type, argument);
     if (answer.startsWith("copy of ")) {
       return `[${encode(type, result, new Set(reader.given.flat()))},${encode(type, argument)}]`;

@@ -673,6 +673,12 @@ def encode(kind, value, given=None):
     return value
 
 
+def joined(letters):
+    """The string that a list of characters stands for. Anything else stays as it is, and is a wrong answer."""
+    is_text = isinstance(letters, list) and all(type(each) is str and len(each) == 1 for each in letters)
+    return "".join(letters) if is_text else letters
+
+
 # answers of these kinds no later call can change
 UNCHANGING = ("int", "long", "double", "boolean", "string", "void")
 
@@ -1079,7 +1085,10 @@ class Session:
         position = [name for name, _ in method.parameters].index(name)
         if place.endswith("[:return]") and (not isinstance(result, int) or isinstance(result, bool)):
             raise WrongShape(f"it returned {result!r:.100}, but {name} has {len(arguments[position])} elements")
-        argument = encode(method.parameters[position][1], arguments[position])
+        kind, changed = method.parameters[position][1], arguments[position]
+        if position in method.letters:
+            changed = joined(changed) if kind == "string" else [*map(joined, changed)]
+        argument = encode(kind, changed)
         return argument if place == name else [encode_result(method.result, result, given), argument]
 
     def life(self, found, constructor, methods, body):
