@@ -2,7 +2,6 @@ package onsite.browser;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 
-import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import java.net.URI;
 import java.nio.file.Path;
@@ -56,7 +55,7 @@ class EveryKindOfRoundTest {
                     end(visit, kind);
                 }
                 assertThat(page.locator("main")).containsText("All debriefs");
-assertThat(page.locator("#result.grade-line")).isVisible();
+                assertThat(page.locator("#result.grade-line")).isVisible();
             });
         }
     }
