@@ -108,10 +108,6 @@ class OwnModelTest {
         return new RoundClient(api, round).say(text);
     }
 
-    private static String say(String round, String route, String text) throws Exception {
-        return page(post(round + route, Map.of("item", "0", "text", text)));
-    }
-
     private static Path settings() {
         return home.resolve("language-model.properties");
     }

@@ -64,7 +64,7 @@ record MockHomeBuilder(MockUserContext mock) {
                         .toList(),
                 List.of(Level.values()),
                 String.valueOf(mock.app().random().nextInt(RoundExercisePicker.SEEDS)),
-                past(context));
+                past());
     }
 
     /// The kinds of the rounds ahead; without any, those of a typical onsite.
@@ -104,7 +104,7 @@ record MockHomeBuilder(MockUserContext mock) {
     }
 
     /// Newest first.
-    private List<MockHomeView.Past> past(Context context) {
+    private List<MockHomeView.Past> past() {
         Stream<MockHomeView.Past> loops = mock.sessions().loops(LOOPS).stream()
                 .map(loop -> new MockHomeView.Past(
                         "/mocks/" + loop.id(),

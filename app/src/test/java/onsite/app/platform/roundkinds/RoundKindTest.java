@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The format `manners` exists only in [ToyType#formats].
+/// The kind `manners` exists only in [ToyType#roundKinds].
 @Tag("slow")
 @Timeout(120)
 class RoundKindTest {

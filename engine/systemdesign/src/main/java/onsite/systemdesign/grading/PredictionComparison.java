@@ -1,7 +1,6 @@
 package onsite.systemdesign.grading;
 
 import java.util.Map;
-import java.util.regex.Pattern;
 import onsite.systemdesign.DeepDiveQuestion;
 import onsite.systemdesign.DeepDiveQuestion.Measure;
 import onsite.systemdesign.DeepDiveQuestion.Prediction;
@@ -20,9 +19,6 @@ public final class PredictionComparison {
 
     /// Above this error rate, a high p99 prediction is accepted, unless the error rate was also asked for.
     static final double FAILING = 0.01;
-
-    private static final Pattern BOUND =
-            Pattern.compile("(?i)[<>≤≥]|\\b(under|below|over|above|than|at most|at least|up to|within)\\b");
 
     private PredictionComparison() {}
 
