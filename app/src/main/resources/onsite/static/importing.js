@@ -11,6 +11,12 @@ let turn = 0;
 
 class Refusal extends Error {}
 
+/** @param {string} sentence */
+function complain(sentence) {
+  byId("trouble").textContent = sentence;
+  byId("trouble").hidden = false;
+}
+
 /** The solutions in the chosen folder by path, and the start of each statement. */
 async function folderContents() {
   const { files, dataset } = byId("folder");
@@ -83,12 +89,13 @@ async function send(confirmed, focused) {
   try {
     const page = await post(confirmed);
     if (mine !== turn && !confirmed) return;
+    const [left, top] = [byId("reading")?.scrollLeft ?? 0, byId("reading")?.scrollTop ?? 0];
     takeParts(page, ["imported", "verdicts", "earlier"]);
+    byId("reading")?.scrollTo(left, top);
     byId(focused)?.closest("details")?.setAttribute("open", "");
     byId(focused)?.focus({ preventScroll: focused !== "imported" });
   } catch (error) {
-    byId("trouble").textContent = error instanceof Refusal ? error.message : "Onsite couldn’t import this. If you changed a file, choose it again.";
-    byId("trouble").hidden = false;
+    complain(error instanceof Refusal ? error.message : "Onsite couldn’t import this. If you changed a file, choose it again.");
   } finally {
     buttons.forEach((button) => button.removeAttribute("disabled"));
   }
@@ -113,9 +120,31 @@ document.addEventListener("change", ({ target }) => {
   const field = /** @type {HTMLInputElement} */ (target);
   if (!field.dataset.key || !field.closest("#imported")) return;
   if (field.dataset.key === "sheet") answers.clear(); // they were about another table
-  if (field.type === "checkbox") answers.set(field.dataset.key, field.checked ? "" : "skip");
-  else answers.set(field.dataset.key, field.value);
+  if (field.type === "checkbox") answers.set(field.dataset.key, (field.checked ? field.dataset.on : field.dataset.off) ?? "");
+  else answers.set(field.dataset.key, field.value.trim() || "skip");
   send(false, field.id);
+});
+
+// Enter ends a correction. It mustn't press the button that imports.
+document.addEventListener("keydown", (event) => {
+  const field = /** @type {HTMLElement} */ (event.target);
+  if (event.key !== "Enter" || !field.matches("#reading input")) return;
+  event.preventDefault();
+  field.blur();
+});
+
+document.addEventListener("dragover", (event) => event.dataTransfer?.types.includes("Files") && event.preventDefault());
+document.addEventListener("drop", (event) => {
+  const files = event.dataTransfer?.files;
+  if (!files?.length || event.target === byId("folder")) return;
+  event.preventDefault();
+  if (files.length > 1) {
+    complain("Drop one file at a time.");
+    return;
+  }
+  byId("file").files = files;
+  byId("file").dispatchEvent(new Event("input", { bubbles: true }));
+  send(false, "imported");
 });
 
 document.addEventListener("submit", (event) => {
@@ -125,5 +154,8 @@ document.addEventListener("submit", (event) => {
   send(event.submitter?.getAttribute("name") === "confirmed", "imported");
 });
 
-if (byId("list").defaultValue) send(false, "imported");
+if (byId("list").defaultValue) {
+  answers.set("kind", "list").set("name", byId("list").dataset.name ?? "");
+  send(false, "imported");
+}
 follow();

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,30 +24,74 @@ final class ImportingTest {
             page.getByLabel("Or paste")
                     .fill("3001\tFirst\tDone\n3002\tSecond\tTo do\n3003\tThird\tRevisit\n3004\tFourth\tDone");
             visit.button("Preview").click();
-            assertThat(outcome).containsText("Import 2 problems");
+            assertThat(outcome).containsText("Import a list and 2 solved problems");
 
             page.getByLabel("What does \"Revisit\" mean?").selectOption("solved");
-            assertThat(outcome).containsText("Import 3 problems");
+            assertThat(outcome).containsText("Import a list and 3 solved problems");
             visit.seeNoBarrier("a preview");
-            page.getByLabel("3004. Fourth").uncheck();
-            visit.button("Import 2 problems").click();
-            visit.button("Undo the import of 2 problems from pasted text").click();
+            page.getByLabel("Solved: 3004. Fourth").uncheck();
+            assertThat(outcome).containsText("Import a list and 2 solved problems");
+            page.getByLabel("The problem in line 2").fill("climbing stairs");
+            page.keyboard().press("Enter");
+            assertThat(page.getByLabel("The problem in line 2")).hasValue("70. Climbing Stairs");
+            visit.button("Import a list and 2 solved problems").click();
+            visit.button("Undo the import of a list and 2 solved problems from pasted text").click();
 
-            assertThat(outcome).containsText("Undid the import of 2 problems.");
+            assertThat(outcome).containsText("Undid the import of a list and 2 solved problems.");
         }
     }
 
     @Test
-    void aListsMarksArePreviewedWithOneClick(Stage stage) {
+    void aNewListsMarksArePreviewedWithIt(Stage stage) {
         try (Visit visit = stage.visit()) {
             Page page = visit.open("/lists").page();
             page.locator("details:has(#list-form)").evaluate("details => details.open = true");
             page.locator("#list-form [name=name]").fill("With marks");
             page.locator("#list-text").fill("LC,Title,Progress\n3011,Early,Done\n3022,Late,Not started");
             visit.button("Save list").click();
-            page.getByText("Preview the import").click();
 
-            assertThat(page.locator("#imported")).containsText("Import 1 problem");
+            assertThat(page.locator("#imported")).containsText("Onsite will save it as \"With marks\".");
+            assertThat(page.locator("#imported")).containsText("Import a list and 1 solved problem");
+        }
+    }
+
+    @Test
+    void aDroppedDrawingIsCorrectedAndOpensInTheSimulator(Stage stage) {
+        try (Visit visit = stage.visit()) {
+            Page page = visit.open("/import").page();
+            page.evaluate("""
+                text => {
+                  const dataTransfer = new DataTransfer();
+                  dataTransfer.items.add(new File([text], "shop.txt"));
+                  document.querySelector("h1").dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true }));
+                }""", "flowchart LR\nAlice --> Orders --> Ledger");
+            assertThat(page.getByLabel("What is the box Alice?")).hasValue("client");
+            visit.seeNoBarrier("the boxes of a drawing");
+
+            page.getByLabel("What is the box Ledger?").selectOption("database");
+            assertThat(page.locator("#reading tr:has-text('Ledger') small").last()).isEmpty();
+            visit.button("Open it in the simulator").click();
+
+            assertThat(page.locator("#drawing")).hasValue(Pattern.compile("Ledger:\\s+kind: database"));
+            assertThat(page.locator("#mistakes .complaint")).hasCount(0);
+        }
+    }
+
+    @Test
+    void aResumeAndAQuestionGoOnToTheirOwnPages(Stage stage) {
+        try (Visit visit = stage.visit()) {
+            Page page = visit.open("/import").page();
+            page.getByLabel("Or paste").fill("Experience\n- Cut the build time in half by caching the test results\nEducation");
+            visit.button("Preview").click();
+            visit.button("Pick lines to be asked about").click();
+            assertThat(page.locator("h1")).containsText("résumé");
+            assertThat(page.locator("main")).containsText("Cut the build time in half");
+
+            visit.open("/import");
+            page.getByLabel("Or paste").fill("Tell me about a time you brought the wrong file.");
+            visit.button("Preview").click();
+            visit.button("Behavioral: a story").click();
+            assertThat(page.locator("h1")).containsText("brought the wrong file");
         }
     }
 

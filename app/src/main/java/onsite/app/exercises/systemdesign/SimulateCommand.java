@@ -37,7 +37,6 @@ import picocli.CommandLine.Parameters;
             "docs/designs.md shows the format, and content/failures has examples."
         })
 public final class SimulateCommand implements Callable<Integer> {
-    private static final String ASSUMED_LOAD = "load: {rate: 100/s}\n";
     private static final String MISSING = "Nothing was simulated, because a drawing has no load, sizes or objective. "
             + "This design file assumes 100 requests a second, one machine for each part, and 90% cache hits. "
             + "Every request follows every arrow, and waits for the answer. "
@@ -124,7 +123,7 @@ public final class SimulateCommand implements Callable<Integer> {
     private int printAsDesign(String drawing) {
         DrawingImporter.Result imported;
         try {
-            imported = DrawingImporter.into(ASSUMED_LOAD, DrawingReader.read(drawing), false);
+            imported = DrawingImporter.into(DrawingImporter.ASSUMED_LOAD, DrawingReader.read(drawing), false);
         } catch (IllegalArgumentException e) {
             throw new BadInputException(file + ": " + e.getMessage(), e);
         }

@@ -1,5 +1,11 @@
 package onsite.app.platform.files;
 
+import java.io.BufferedInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.regex.Pattern;
 import onsite.app.platform.text.BadInputException;
 import onsite.app.platform.text.SizeLimit;
 import onsite.app.platform.text.TextFileDecoder;
@@ -13,7 +19,33 @@ public final class Documents {
     static final int PAGES_MAX = 50;
     static final int CHARACTERS_MAX = 300_000;
 
+    private static final int SAMPLE_BYTES = 1 << 16;
+
+    /// The name of a zip's entry starts at byte 30 of its header.
+    private static final Pattern WORD_ENTRY = Pattern.compile("(?s)PK\3\4.{26}word/");
+
     private Documents() {}
+
+    /// Whether it's a PDF or DOCX file. Peeks at the stream without consuming it.
+    public static boolean recognizes(BufferedInputStream in) throws IOException {
+        in.mark(SAMPLE_BYTES);
+        byte[] start = in.readNBytes(SAMPLE_BYTES);
+        in.reset();
+        return switch (Signature.of(start)) {
+            case PDF -> true;
+            case ZIP -> WORD_ENTRY.matcher(new String(start, StandardCharsets.ISO_8859_1)).find();
+            case COMPOUND, OTHER -> false;
+        };
+    }
+
+    /// @throws BadInputException see [#read]
+    public static FileText readFrom(InputStream in) throws IOException {
+        var file = new ByteArrayOutputStream();
+        if (!SIZE.copy(in, file)) {
+            throw new BadInputException(SIZE.refusal("This file"));
+        }
+        return read(file.toByteArray());
+    }
 
     /// @throws BadInputException if the file has no text, or is damaged, encrypted or past a limit
     public static FileText read(byte[] file) {

@@ -27,6 +27,9 @@ public record PersonalList(
 
     public static final int NAME_MAX = 80;
     public static final int TEXT_MAX = 500_000;
+    public static final int LISTS_MAX = 100;
+    public static final String TOO_LONG =
+            "A list can have up to 500,000 characters. Keep only the problems that you want to solve.";
 
     /// @param place in the whole list, from 0
     /// @param link empty if the text had none

@@ -27,6 +27,8 @@ import onsite.app.platform.store.Journal;
 import onsite.app.platform.store.TemporaryFiles;
 import onsite.app.platform.text.SizeLimit;
 import onsite.app.platform.text.TextFileDecoder;
+import onsite.app.study.importpreview.ImportAnswers;
+import onsite.app.study.importpreview.SideBySide;
 import onsite.catalog.Decks;
 import onsite.exercise.text.HumanFormat;
 
@@ -83,6 +85,7 @@ public final class AnkiImport {
     private int foreign;
     private final Set<String> ids = new HashSet<>();
     private int total;
+    private SideBySide original = SideBySide.NONE;
 
     private AnkiImport(Decks decks) {
         this.builtIn = new HashSet<>();
@@ -116,8 +119,10 @@ public final class AnkiImport {
 
     /// @param name the file name, for error messages
     /// @param decks the built-in decks, whose cards are skipped if the file contains them
+    /// @param answers about the columns of a text file
     /// @throws Refused if the file is damaged, too large, or has no cards
-    public static AnkiImport read(BufferedInputStream in, String name, Decks decks) throws IOException {
+    public static AnkiImport read(BufferedInputStream in, String name, Decks decks, ImportAnswers answers)
+            throws IOException {
         var read = new AnkiImport(decks);
         if (isZip(in)) {
             read.readPackage(in, name);
@@ -133,7 +138,7 @@ public final class AnkiImport {
             if (text.indexOf(0) >= 0) {
                 throw new Refused(name + " is neither text nor an Anki package.");
             }
-            new AnkiTextReader(text).read(read::take);
+            read.original = new AnkiTextReader(text).read(answers, read::take);
         }
         if (read.total == 0) {
             throw new Refused(name + " has no cards.");
@@ -213,6 +218,11 @@ public final class AnkiImport {
 
     private void skip(String question, String reason) {
         skipped.add(CardImportPlan.Skip.of(question, reason));
+    }
+
+    /// The rows of a text file, under what each column holds.
+    SideBySide original() {
+        return original;
     }
 
     /// @param questions of the first ten new cards, one plain line each

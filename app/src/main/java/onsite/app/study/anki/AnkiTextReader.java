@@ -8,14 +8,16 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import onsite.app.platform.text.Csv;
+import onsite.app.platform.text.TableReader;
+import onsite.app.study.importpreview.ImportAnswers;
+import onsite.app.study.importpreview.SideBySide;
 
-/// Reads Anki's "Notes in Plain Text" and "Cards in Plain Text". The first field is the question,
-/// and the others are the answer.
+/// Reads Anki's "Notes in Plain Text" and "Cards in Plain Text", and tables that people type.
 ///
 /// @see <a href="https://docs.ankiweb.net/importing/text-files.html">Anki's manual, Text Files</a>
 final class AnkiTextReader {
@@ -25,8 +27,6 @@ final class AnkiTextReader {
     /// Unlike a comment, `#include` or `# of cores` has an answer beside it.
     private static final Pattern CARD_WITH_HASH = Pattern.compile("#.*\\t\\s*\\S.*|#\\S.*[,;|]\\s*[^,;|\\s].*");
 
-    private static final Pattern COLUMN_NAMES = Pattern.compile(
-            "(?i)\\W*(q|questions?|front|prompt|term)\\W*[\\t,;|]\\W*(a|answers?|back|definition)\\W*([\\t,;|].*)?");
     private static final Map<String, Character> SEPARATORS =
             Map.of("tab", '\t', "comma", ',', "semicolon", ';', "space", ' ', "pipe", '|', "colon", ':');
 
@@ -55,7 +55,7 @@ final class AnkiTextReader {
 
     /// Whether a table's first line names its columns as those of cards.
     static boolean namesCardColumns(String line) {
-        return COLUMN_NAMES.matcher(line).matches();
+        return CardColumns.areNames(List.of(line.split("[\\t,;|]", -1)));
     }
 
     /// Reads a file that Onsite wrote, a piece at a time. All its fields are quoted, so a row ends where quotes pair
@@ -67,13 +67,13 @@ final class AnkiTextReader {
             piece.append((char) next);
             quoted ^= next == '"';
             if (next == '\n' && !quoted && piece.length() > PIECE_CHARACTERS) {
-                new AnkiTextReader(piece.toString()).read(notes);
+                var _ = new AnkiTextReader(piece.toString()).read(new ImportAnswers(Map.of()), notes);
                 piece = new StringBuilder(AnkiImport.OWN_HEADER);
             } else if (piece.length() > AnkiImport.TEXT.bytes()) {
                 throw new AnkiImport.Refused(AnkiImport.TEXT.refusal("A row of this file"));
             }
         }
-        new AnkiTextReader(piece.toString()).read(notes);
+        var _ = new AnkiTextReader(piece.toString()).read(new ImportAnswers(Map.of()), notes);
     }
 
     /// Spreadsheets pad header lines with separators.
@@ -106,18 +106,6 @@ final class AnkiTextReader {
 
     private static boolean isSplit(Csv.Row row) {
         return row.cells().size() > 1;
-    }
-
-    /// Anki's own files are exact. One that somebody typed may name its columns, and have answers of several lines.
-    private List<Csv.Row> rows() {
-        char separator = separator();
-        List<Csv.Row> rows = Csv.rows(body, separator);
-        if (!headers.isEmpty() || rows.isEmpty()) {
-            return rows;
-        }
-        boolean hasNames = namesCardColumns(String.join("\t", rows.getFirst().cells()));
-        List<Csv.Row> cards = rows.subList(hasNames ? 1 : 0, rows.size());
-        return separator == '\t' ? withWholeAnswers(cards) : cards;
     }
 
     private List<Csv.Row> withWholeAnswers(List<Csv.Row> rows) {
@@ -162,29 +150,40 @@ final class AnkiTextReader {
         return column >= 0 && column < row.cells().size() ? row.cells().get(column) : "";
     }
 
+    /// Anki's own files are exact. One that somebody typed may name its columns, and have answers of several lines.
+    ///
+    /// @return its first rows
     /// @throws AnkiImport.Refused if a quote never closes
-    void read(Consumer<ImportedNote> notes) {
+    SideBySide read(ImportAnswers answers, Consumer<ImportedNote> notes) {
+        char separator = separator();
+        List<Csv.Row> all = Csv.rows(body, separator);
+        boolean hasNames = headers.isEmpty() && !all.isEmpty() && CardColumns.areNames(all.getFirst().cells());
+        List<Csv.Row> cards = all.subList(hasNames ? 1 : 0, all.size());
+        List<Csv.Row> rows = headers.isEmpty() && separator == '\t' ? withWholeAnswers(cards) : cards;
+        List<Integer> reserved =
+                Stream.of("guid", "notetype", "deck", "tags").map(this::column).toList();
+        var columns = new CardColumns(
+                hasNames ? all.getFirst().cells() : List.of(), TableReader.mostCells(rows), reserved, answers);
+        readRows(rows, columns, notes);
+        return columns.over(rows);
+    }
+
+    private void readRows(List<Csv.Row> rows, CardColumns columns, Consumer<ImportedNote> notes) {
         boolean isHtml = headers.containsKey("html")
                 ? header("html").equals("true")
                 : HTML.matcher(body).find();
-        List<Integer> others =
-                Stream.of("guid", "notetype", "deck", "tags").map(this::column).toList();
-        for (Csv.Row row : rows()) {
+        UnaryOperator<String> asHtml = cell -> (isHtml ? cell : html(cell)).replace(KEPT_SPACE, '\u00a0');
+        for (Csv.Row row : rows) {
             if (row.open()) {
                 throw new AnkiImport.Refused(
                         "A quote opens in line " + row.line() + " and never closes. Close it, or remove it.");
             }
-            List<String> fields = IntStream.range(0, row.cells().size())
-                    .filter(i -> !others.contains(i))
-                    .mapToObj(
-                            i -> isHtml ? row.cells().get(i) : html(row.cells().get(i)))
-                    .map(field -> field.replace(KEPT_SPACE, '\u00a0'))
-                    .toList();
-            String front = fields.isEmpty() ? "" : fields.getFirst();
+            String front = joined(columns.question(row).map(asHtml));
+            List<String> fields = columns.answer(row).map(asHtml).toList();
             String type = (cell(row, "notetype") + header("notetype")).toLowerCase(Locale.ROOT);
             // In "Basic (optional reversed card)", the third field is a switch.
             boolean isOptional = type.contains("optional");
-            String back = joined(fields.stream().skip(1).limit(isOptional ? 1 : fields.size()));
+            String back = joined(fields.stream().limit(isOptional ? 1 : fields.size()));
             String deck = column("deck") >= 0 ? cell(row, "deck") : headers.getOrDefault("deck", "");
             var note = new ImportedNote(cell(row, "guid"), 0, deck, front, back);
             if (type.equals("onsite")) {
@@ -193,7 +192,7 @@ final class AnkiTextReader {
                 splitClozes(note, notes);
             }
             if (type.contains("reversed")
-                    && !(isOptional && joined(fields.stream().skip(2)).isEmpty())) {
+                    && !(isOptional && joined(fields.stream().skip(1)).isEmpty())) {
                 notes.accept(new ImportedNote(cell(row, "guid"), 1, deck, back, front));
             }
         }

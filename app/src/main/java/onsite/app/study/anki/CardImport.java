@@ -30,7 +30,7 @@ public record CardImport(AnkiImport cards, String source, Journal journal) imple
         List<ImportPreview.Item> items = found.questions().stream()
                 .map(question -> new ImportPreview.Item("", question, "", false))
                 .toList();
-        return new ImportPreview(amount, summary, items, found.losses());
+        return new ImportPreview(amount, summary, items, found.losses(), cards.original());
     }
 
     @Override

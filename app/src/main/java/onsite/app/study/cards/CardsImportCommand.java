@@ -3,6 +3,7 @@ package onsite.app.study.cards;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import onsite.app.platform.command.CommandContext;
 import onsite.app.platform.command.InputFile;
@@ -12,6 +13,7 @@ import onsite.app.platform.text.BadInputException;
 import onsite.app.platform.text.ExitCode;
 import onsite.app.study.anki.AnkiImport;
 import onsite.app.study.anki.CardImport;
+import onsite.app.study.importpreview.ImportAnswers;
 import onsite.catalog.Decks;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -36,7 +38,7 @@ public final class CardsImportCommand implements Callable<Integer> {
         try (var source = Files.newInputStream(file);
                 var in = InputFile.withTableAsText(source, file, sheet, context.err());
                 Store store = context.openStore()) {
-            var cards = AnkiImport.read(in, file.toString(), Decks.read(context.content()));
+            var cards = AnkiImport.read(in, file.toString(), Decks.read(context.content()), new ImportAnswers(Map.of()));
             new CardImport(cards, file.toString(), store.journal())
                     .add(context.now())
                     .forEach(context.out()::println);

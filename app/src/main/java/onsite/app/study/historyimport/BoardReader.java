@@ -61,7 +61,7 @@ record BoardReader(EntryParser parser, List<Row> rows) {
                 if (isWanted.orElse(false)) {
                     mention(row.line(), cell).ifPresent(findings::add);
                 } else if (isWanted.isPresent()) {
-                    findings.skipLine(row.line(), cell, "it isn't marked as solved");
+                    findings.skipLine(row.line(), cell, Findings.UNSOLVED);
                 }
             }
         }

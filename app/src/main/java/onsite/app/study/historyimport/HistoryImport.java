@@ -33,8 +33,11 @@ import onsite.exercise.text.HumanFormat;
 
 /// The solves that a journal doesn't have yet, one for each problem.
 public final class HistoryImport implements PendingImport {
+    static final String EFFECT = "It shapes your plan, but only what you do here counts toward your readiness.";
+
     private static final int OTHERS_SHOWN_MAX = 300;
 
+    private final ProblemIndex index;
     private final HistoryReader.History history;
     private final LocalDate assumed;
     private final ZoneId zone;
@@ -47,12 +50,14 @@ public final class HistoryImport implements PendingImport {
 
     /// @param assumed the date of the solves that have none
     HistoryImport(
+            ProblemIndex index,
             HistoryReader.History history,
             LocalDate assumed,
             ZoneId zone,
             ImportAnswers answers,
             Journal journal,
             PracticeSnapshot known) {
+        this.index = index;
         this.history = history;
         this.assumed = assumed;
         this.zone = zone;
@@ -107,7 +112,16 @@ public final class HistoryImport implements PendingImport {
         List<String> summary = summary();
         say(summary, shown.size() > items.size() ? items.size() : 0, "Here are the first %s.");
         return new ImportPreview(
-                fresh.isEmpty() ? Optional.empty() : Optional.of(amount()), summary, items, history.losses());
+                fresh.isEmpty() ? Optional.empty() : Optional.of(amount()),
+                summary,
+                items,
+                history.losses(),
+                new HistoryRows(index, history, Set.copyOf(fresh), Set.copyOf(declined)).sideBySide());
+    }
+
+    /// How many problems it would add.
+    int size() {
+        return fresh.size();
     }
 
     private String amount() {
@@ -163,7 +177,11 @@ public final class HistoryImport implements PendingImport {
         if (fresh.isEmpty()) {
             return List.of("Nothing is new.");
         }
-        ImportReceipt receipt = journal.imports().begin(amount(), now);
+        addTo(journal.imports().begin(amount(), now), now);
+        return List.of("Imported. " + EFFECT);
+    }
+
+    void addTo(ImportReceipt receipt, Instant now) {
         Map<String, CustomExercise> others = new TreeMap<>();
         unknown.stream()
                 .filter(solve -> !solve.problem().isOurs())
@@ -190,7 +208,6 @@ public final class HistoryImport implements PendingImport {
         toJudge.forEach(solve -> solutions.put(solve.code().orElseThrow(), time(solve, now)));
         journal.imports().addSolutions(receipt, solutions);
         DailyTodoList.expire(journal, StudyDay.of(now, zone), now);
-        return List.of("Imported. It shapes your plan, but only what you do here counts toward your readiness.");
     }
 
     static CustomExercise exercise(Solve solve, Instant now) {

@@ -15,6 +15,7 @@ import onsite.app.platform.submissions.VerdictOnlyGrader;
 import onsite.app.platform.text.ProgressLine;
 import onsite.app.study.importpreview.ImportAnswers;
 import onsite.app.study.importpreview.ImportDialog;
+import onsite.app.study.importpreview.PendingImport;
 import onsite.catalog.snapshot.LoadedContent;
 import onsite.exercise.Grader;
 import onsite.exercise.JudgingListener;
@@ -31,18 +32,13 @@ public record HistoryImportCli(CommandContext context, ImportDialog dialog, Stri
                     language -> runner.toolchain(language).isPresent(),
                     context.now().atZone(ZoneId.systemDefault()));
             PracticeSnapshot known = context.practice(content, store.journal()).now();
-            Function<ImportAnswers, HistoryImport> read =
-                    answers -> reader.prepare(list, folder, date, answers, store.journal(), known);
-            Optional<HistoryImport> agreed = yes ? Optional.of(dialog.show(read)) : dialog.confirm(read);
-            if (agreed.isPresent() && agreed.get().preview().amount().isPresent()) {
+            Optional<HistoryImport> agreed =
+                    agreed(answers -> reader.prepare(list, folder, date, answers, store.journal(), known));
+            if (agreed.isPresent()) {
                 if (agreed.get().needsJudge()) {
                     var _ = runner.judge(); // asks for consent before anything changes
                 }
-                store.journal()
-                        .imports()
-                        .from(source, () -> agreed.get().add(context.now()))
-                        .forEach(context.out()::println);
-                context.out().println(ImportDialog.UNDO);
+                add(source, agreed.get(), store);
             }
             if (yes || dialog.isInteractive()) {
                 for (ImportReceipt receipt : store.journal().imports().current()) {
@@ -50,6 +46,28 @@ public record HistoryImportCli(CommandContext context, ImportDialog dialog, Stri
                 }
             }
         }
+    }
+
+    public void runList(String source, String text) {
+        LoadedContent content = context.loadContent();
+        try (Store store = context.openStore()) {
+            var reader = new HistoryReader(content, _ -> false, context.now().atZone(ZoneId.systemDefault()));
+            PracticeSnapshot known = context.practice(content, store.journal()).now();
+            var input = new ListImport.Input(source, text, date);
+            agreed(answers -> new ListImport(content, reader, input, answers, store.journal(), known))
+                    .ifPresent(list -> add(source, list, store));
+        }
+    }
+
+    /// Empty if nothing is new, or the user didn't agree.
+    private <T extends PendingImport> Optional<T> agreed(Function<ImportAnswers, T> read) {
+        Optional<T> agreed = yes ? Optional.of(dialog.show(read)) : dialog.confirm(read);
+        return agreed.filter(pending -> pending.preview().amount().isPresent());
+    }
+
+    private void add(String source, PendingImport pending, Store store) {
+        store.journal().imports().from(source, () -> pending.add(context.now())).forEach(context.out()::println);
+        context.out().println(ImportDialog.UNDO);
     }
 
     private void judgeWaiting(ImportReceipt receipt, Store store, LoadedContent content, SharedProgramRunner runner)

@@ -2,6 +2,8 @@ package onsite.app.study.historyimport;
 
 import java.time.LocalDate;
 import java.time.ZonedDateTime;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.app.platform.practice.PracticeSnapshot;
 import onsite.app.platform.store.Journal;
@@ -44,8 +47,17 @@ public final class HistoryReader {
     private final Predicate<Language> installed;
     private final ZonedDateTime now;
 
-    /// @param losses what was left out, each with its cause
-    record History(List<Solve> solves, List<String> losses) {}
+    /// @param solves the best one for each problem
+    /// @param matches one for each mention, in order
+    record History(List<Solve> solves, List<Match> matches, Findings findings) {
+        List<String> losses() {
+            return findings.losses();
+        }
+    }
+
+    /// @param key for a correction: the mention's place, and from the second one there, its position
+    /// @param solve empty if the mention was skipped, or waits for an answer
+    record Match(String key, Mention mention, Optional<Solve> solve) {}
 
     /// How much a text looks like a list of solved problems.
     public enum Resemblance {
@@ -93,6 +105,19 @@ public final class HistoryReader {
         return 4 * problems >= lines.size() ? Resemblance.POSSIBLE : Resemblance.NONE;
     }
 
+    /// Whether it has problems that are still to do: it marks some as unsolved, or is a company's list without marks.
+    public boolean hasProblemsToDo(String text) {
+        var answers = new ImportAnswers(Map.of());
+        var findings = new Findings(false);
+        ProblemListReader.readBlocks(index, text.lines().toList(), answers, findings);
+        return findings.skips().stream().anyMatch(skip -> skip.cause().equals(Findings.UNSOLVED))
+                || (new ProblemTableReader(index, text).hasFrequencies() && !new StatusQuestions(answers).foundMarks());
+    }
+
+    ProblemIndex index() {
+        return index;
+    }
+
     private boolean hasProblemAndDate(String line) {
         List<String> cells = Stream.of(line.split("\t")).map(String::strip).toList();
         return cells.stream().anyMatch(HistoryReader::isDate)
@@ -138,39 +163,66 @@ public final class HistoryReader {
             throw new BadInputException("Onsite found no solved LeetCode problems there. It looks for files such as"
                     + " 1.two-sum.py or 0001-two-sum/solution.py, and lines such as 1. Two Sum." + example);
         }
+        return prepare(history, date, answers, journal, known);
+    }
+
+    HistoryImport prepare(
+            History history, String date, ImportAnswers answers, Journal journal, PracticeSnapshot known) {
         ParseResult<LocalDate> given =
                 date.isBlank() ? ParseResult.of(now.toLocalDate().minusMonths(6)) : day(date);
         LocalDate assumed = given.found().orElseThrow(() -> new BadInputException(given.problem()));
-        return new HistoryImport(history, assumed, now.getZone(), answers, journal, known);
+        return new HistoryImport(index, history, assumed, now.getZone(), answers, journal, known);
     }
 
     History read(String list, SolutionFolder folder, ImportAnswers answers) {
         var findings = new Findings(false);
         readList(index, list, answers, findings);
         folder.read(findings);
+        Set<Integer> mentioned = findings.mentions.stream().map(Mention::line).collect(Collectors.toSet());
+        findings.addInstead(findings.originals().keySet().stream()
+                .filter(line -> !mentioned.contains(line) && !answers.skips(Mention.place(line)))
+                .flatMap(line -> answers.typed(Mention.place(line), index::corrected).stream()
+                        .map(name -> Mention.inList(line, name, Mention.Origin.PLUGIN, "", "")))
+                .toList());
+        return match(findings, answers);
+    }
+
+    /// Decides which problem each mention means, unless the user has corrected that.
+    History match(Findings findings, ImportAnswers answers) {
         ImportDateParser dates = dateParser(findings.mentions, answers);
         var matcher = new ProblemMatcher(index, answers, findings);
-        Map<ExerciseId, Solve> best = new LinkedHashMap<>();
-        for (Mention mention : findings.mentions) {
+        Map<String, Integer> counts = new HashMap<>();
+        List<Match> matches = new ArrayList<>();
+        for (Mention found : findings.mentions) {
+            int position = counts.merge(found.place(), 1, Integer::sum);
+            String key = found.place() + (position == 1 ? "" : "." + position);
+            Mention mention = answers.typed(key, index::corrected).map(found::naming).orElse(found);
             ParseResult<LocalDate> day = day(dates.day(mention.date()));
-            if (day.found().isEmpty()
-                    && !mention.date().isEmpty()
-                    && mention.file().isEmpty()) {
+            Optional<Solve> solve = Optional.empty();
+            if (answers.skips(key)) {
+                findings.skip(mention, "you left it out");
+            } else if (day.found().isEmpty() && !mention.date().isEmpty() && mention.file().isEmpty()) {
                 findings.skip(mention, day.problem());
-                continue;
+            } else {
+                solve = matcher.match(mention, key).map(problem -> solve(problem, mention, day.found()));
             }
-            matcher.match(mention)
-                    .ifPresent(problem -> best.merge(
-                            problem.id(),
-                            solve(problem, mention, day.found()),
-                            (old, next) -> Solve.PREFERENCE.compare(old, next) > 0 ? old : next));
+            matches.add(new Match(key, mention, solve));
         }
+        return new History(best(matches), matches, findings);
+    }
+
+    private static List<Solve> best(List<Match> matches) {
+        Map<ExerciseId, Solve> best = new LinkedHashMap<>();
+        matches.stream()
+                .flatMap(match -> match.solve().stream())
+                .forEach(solve -> best.merge(
+                        solve.problem().id(), solve, (old, next) -> Solve.PREFERENCE.compare(old, next) > 0 ? old : next));
         // Tools have saved the same problem with its number and without.
         Set<String> links = new HashSet<>();
         best.values()
                 .removeIf(solve -> !solve.problem().link().isEmpty()
                         && !links.add(solve.problem().link()));
-        return new History(List.copyOf(best.values()), findings.losses());
+        return List.copyOf(best.values());
     }
 
     static void readList(ProblemIndex index, String pasted, ImportAnswers answers, Findings findings) {
@@ -181,12 +233,15 @@ public final class HistoryReader {
         List<String> lines = list.lines().map(String::strip).toList();
         var page = new ProgressPageReader(lines);
         var table = new ProblemTableReader(index, list);
+        if (!page.fits() && !table.asBoard().fits() && table.fits()) {
+            table.read(answers, findings);
+            return;
+        }
+        findings.keep(lines);
         if (page.fits()) {
             page.read(findings);
         } else if (table.asBoard().fits()) {
             table.asBoard().read(answers, findings);
-        } else if (table.fits()) {
-            table.read(answers, findings);
         } else {
             new ProblemLineReader(index, lines, answers, findings).read();
         }

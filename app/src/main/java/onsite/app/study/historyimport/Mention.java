@@ -25,7 +25,7 @@ record Mention(
 
     /// Who chose the name, and so how far it can be trusted.
     enum Origin {
-        /// An editor plugin, whose number is right.
+        /// An editor plugin, or the user's correction. Its number is right.
         PLUGIN,
         /// LeetCode: it's a slug, but a number beside it may be an internal id.
         LEETCODE,
@@ -42,12 +42,21 @@ record Mention(
         }
     }
 
+    static String place(int line) {
+        return "line " + line;
+    }
+
     static Mention inList(int line, ProblemName name, Origin origin, String date, String about) {
-        return new Mention("line " + line, line, name, origin, date, about, Optional.empty(), 0);
+        return new Mention(place(line), line, name, origin, date, about, Optional.empty(), 0);
     }
 
     static Mention of(SolutionFile file, ProblemName name, Origin origin) {
         return new Mention(file.path(), 0, name, origin, file.date(), file.about(), Optional.of(file), file.attempt());
+    }
+
+    /// The same place, date and code, for the problem that the user chose.
+    Mention naming(ProblemName chosen) {
+        return new Mention(place, line, chosen, Origin.PLUGIN, date, about, file, attempt);
     }
 
     Mention withoutNumber() {

@@ -202,6 +202,24 @@ final class ProblemIndex {
         return listNames.contains(ProblemName.key(text));
     }
 
+    /// Reads a correction: LeetCode's number, a title, or both as in [Entry#label].
+    Optional<ProblemName> corrected(String typed) {
+        ProblemName name = ProblemName.parse(typed);
+        return listed(typed)
+                .or(() -> named(typed).map(problem -> bySlug.get(problem.slug())))
+                .map(entry -> ProblemName.of(entry.number(), entry.titles().getFirst()))
+                .or(() -> Optional.of(name).filter(_ -> name.number() > 0));
+    }
+
+    /// How to name one of our problems in a correction.
+    String label(Problem problem) {
+        return Optional.ofNullable(bySlug.get(problem.slug())).map(Entry::label).orElse(problem.name());
+    }
+
+    List<String> labels() {
+        return all().map(Entry::label).toList();
+    }
+
     Optional<Entry> onNeetCode(String slug) {
         return Optional.ofNullable(byNeetCodeSlug.get(slug)).or(() -> titled(slug));
     }

@@ -226,7 +226,7 @@ record ProblemLineReader(ProblemIndex index, List<String> lines, ImportAnswers a
         String date = entry.date().isEmpty() ? section.date() : entry.date();
         List<Mention> links = Mention.links(number, line, date);
         if (!isSolved.get()) {
-            findings.skipLine(number, line, "it isn't marked as solved");
+            findings.skipLine(number, line, Findings.UNSOLVED);
         } else if (hasLinks) {
             links.forEach(findings::add);
         } else if (entry.hasOnlyNumbers()) {

@@ -41,14 +41,21 @@ public final class ProblemListReader {
     /// The choice for a line that names a problem which Onsite lacks.
     public static final Slug ELSEWHERE = new Slug("elsewhere");
 
+    /// The choice for a line that names no problem.
+    static final Slug NOTHING = new Slug("nothing");
+
     private static final Pattern TABLE_RULE = Pattern.compile("(?=.*\\|)(?=.*-)[-:|\\s]+");
 
     private final Map<Slug, Problem> problems;
     private final ProblemIndex index;
 
     public ProblemListReader(LoadedContent content) {
+        this(content, new ProblemIndex(content));
+    }
+
+    ProblemListReader(LoadedContent content, ProblemIndex index) {
         this.problems = content.catalog().problems();
-        this.index = new ProblemIndex(content);
+        this.index = index;
     }
 
     /// Returns the text with a note that a line means this problem.
@@ -71,7 +78,7 @@ public final class ProblemListReader {
     /// @throws BadInputException if the list has too many problems or columns
     public boolean hasMarks(String text) {
         var answers = new ImportAnswers(Map.of());
-        readBlocks(withoutChoices(text).lines().toList(), answers, new Findings(false));
+        readBlocks(index, withoutChoices(text).lines().toList(), answers, new Findings(false));
         return new StatusQuestions(answers).foundMarks();
     }
 
@@ -82,11 +89,20 @@ public final class ProblemListReader {
 
     /// @throws BadInputException if the list has too many problems or columns
     public ListPlacement read(String text) {
+        return read(text, new ImportAnswers(Map.of()), new Findings(true));
+    }
+
+    /// @param answers about its columns. A line that's unclear is unplaced, and isn't asked about
+    ListPlacement read(String text, ImportAnswers answers, Findings findings) {
         var result = new Result(text.lines().toList());
-        var findings = new Findings(true);
-        var answers = new ImportAnswers(Map.of());
-        readBlocks(result.lines, answers, findings);
-        var matcher = new ProblemMatcher(index, answers, findings);
+        readBlocks(index, result.lines, answers, findings);
+        var matcher = new ProblemMatcher(index, new ImportAnswers(Map.of()), findings);
+        Set<Integer> seen = new HashSet<>();
+        for (Mention mention : findings.mentions) {
+            if (!seen.add(mention.line())) {
+                result.shared.add(mention.line());
+            }
+        }
         findings.unreadLines().forEach(number -> result.leave(number, List.of()));
         boolean hasLeetCodeNumbers = hasLeetCodeNumbers(findings);
         for (Mention mention : findings.mentions) {
@@ -101,7 +117,7 @@ public final class ProblemListReader {
     }
 
     /// Reads each Markdown table by itself, and the text between them, too.
-    private void readBlocks(List<String> lines, ImportAnswers answers, Findings findings) {
+    static void readBlocks(ProblemIndex index, List<String> lines, ImportAnswers answers, Findings findings) {
         List<Integer> starts = new ArrayList<>(List.of(0));
         boolean isInTable = false;
         for (int i = 0; i < lines.size(); i++) {
@@ -176,7 +192,7 @@ public final class ProblemListReader {
 
     private void place(Mention mention, Findings findings, ProblemMatcher matcher, Result result) {
         RowDetails row = findings.details(mention.line());
-        Optional<SolvedProblem> match = matcher.match(mention);
+        Optional<SolvedProblem> match = matcher.match(mention, mention.place());
         Optional<Problem> ours = match.filter(SolvedProblem::isOurs)
                 .map(found -> problems.get(found.id().slug()));
         Optional<Problem> named = index.named(mention.name().title());
@@ -215,6 +231,11 @@ public final class ProblemListReader {
 
         private final Map<Integer, Problem> chosen = new HashMap<>();
         private final Set<Integer> elsewhere = new HashSet<>();
+        private final Set<Integer> ignored = new HashSet<>();
+
+        /// The lines that name several problems. A choice for one of those is about the one that's unclear.
+        private final Set<Integer> shared = new HashSet<>();
+
         private final Map<Integer, List<ListedProblem>> placed = new TreeMap<>();
         private final Map<Integer, Unplaced> unplaced = new TreeMap<>();
 
@@ -230,18 +251,33 @@ public final class ProblemListReader {
                 if (line.endsWith("[onsite: " + ELSEWHERE + "]")) {
                     elsewhere.add(lines.size());
                 }
+                if (line.endsWith("[onsite: " + NOTHING + "]")) {
+                    ignored.add(lines.size());
+                }
                 problem.ifPresent(found -> chosen.put(lines.size(), found));
             }
-            chosen.forEach(this::place);
+            chosen.forEach((number, problem) -> add(number, new ListedProblem.Ours(problem.slug())));
+        }
+
+        private boolean isSettled(int number) {
+            return chosen.containsKey(number) || ignored.contains(number);
+        }
+
+        private void add(int number, ListedProblem problem) {
+            placed.computeIfAbsent(number, _ -> new ArrayList<>()).add(problem);
         }
 
         void place(int number, Problem problem) {
-            placed.computeIfAbsent(number, _ -> new ArrayList<>()).add(new ListedProblem.Ours(problem.slug()));
+            if (elsewhere.contains(number) && !shared.contains(number)) {
+                leave(number, List.of());
+            } else if (!isSettled(number) || (shared.contains(number) && !ignored.contains(number))) {
+                add(number, new ListedProblem.Ours(problem.slug()));
+            }
         }
 
         void miss(int number, MissingProblem problem) {
-            if (!chosen.containsKey(number)) {
-                placed.computeIfAbsent(number, _ -> new ArrayList<>()).add(problem);
+            if (!isSettled(number)) {
+                add(number, problem);
             }
         }
 
@@ -250,7 +286,7 @@ public final class ProblemListReader {
                 String title = HumanFormat.truncate(shown(number), CustomExercise.NAME_MAX - 10);
                 placed.computeIfAbsent(
                         number, _ -> new ArrayList<>(List.of(new MissingProblem(0, title, "", Optional.empty()))));
-            } else if (!chosen.containsKey(number)) {
+            } else if (!isSettled(number)) {
                 unplaced.putIfAbsent(number, new Unplaced(number, shown(number), nearest));
             }
         }

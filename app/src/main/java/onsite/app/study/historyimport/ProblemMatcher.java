@@ -25,7 +25,7 @@ final class ProblemMatcher {
     private static final int CANDIDATES_MAX = 4;
     private static final Pattern LINK_TEXT = Pattern.compile("\\[([^\\[\\]]++)]\\([^()]*/problems/");
     private static final String TOO_MANY = "the list has too many titles that Onsite doesn't know; import it in parts";
-    private static final Choice OTHER = new Choice("other", "Add it as a problem from another site");
+    static final Choice OTHER = new Choice("other", "Add it as a problem from another site");
 
     private final ProblemIndex index;
     private final ImportAnswers answers;
@@ -41,6 +41,8 @@ final class ProblemMatcher {
     private final Set<Mention> counted;
 
     private final Map<Mention, List<Entry>> offered = new HashMap<>();
+
+    private String questionKey = "";
 
     ProblemMatcher(ProblemIndex index, ImportAnswers answers, Findings findings) {
         this.index = index;
@@ -75,7 +77,7 @@ final class ProblemMatcher {
                 || (!ignoresNumbers && number(mention) > 0 && !counted.contains(mention));
     }
 
-    /// The choices of the question that [#match] asked about a line; empty if it asked none.
+    /// The choices of the question that [#match(Mention, String)] asked about a line; empty if it asked none.
     List<Entry> offeredFor(Mention mention) {
         return offered.getOrDefault(mention, List.of());
     }
@@ -117,7 +119,14 @@ final class ProblemMatcher {
     }
 
     /// Empty if the mention was skipped, or waits for an answer.
-    Optional<SolvedProblem> match(Mention found) {
+    ///
+    /// @param key for its question, if it needs one
+    Optional<SolvedProblem> match(Mention found, String key) {
+        questionKey = key;
+        return match(found);
+    }
+
+    private Optional<SolvedProblem> match(Mention found) {
         Mention mention = withBestName(found);
         ProblemName name = mention.name();
         if (name.title().length() > CustomExercise.NAME_MAX - 10) {
@@ -372,7 +381,7 @@ final class ProblemMatcher {
                 .filter(file -> shown.stream().noneMatch(entry -> ParameterCheck.fits(file.text(), entry)))
                 .map(_ -> " Its function takes different parameters than on LeetCode.")
                 .orElse("");
-        return answers.ask(mention.place(), "Which problem is " + what + "?" + doubt, choices, Optional.empty())
+        return answers.ask(questionKey, "Which problem is " + what + "?" + doubt, choices, Optional.empty())
                 .flatMap(answer -> switch (answer) {
                     case "skip" -> Optional.empty();
                     case "other" -> elsewhere(0, mention);

@@ -17,6 +17,7 @@ import onsite.app.platform.text.TextLayout;
 import onsite.app.study.historyimport.EntryParser.Named;
 import onsite.app.study.importpreview.ImportAnswers;
 import onsite.app.study.importpreview.ImportQuestion.Choice;
+import onsite.app.study.importpreview.SideBySide;
 import onsite.exercise.KebabCaseEnum;
 import onsite.exercise.text.HumanFormat;
 
@@ -279,6 +280,11 @@ final class ProblemTableReader {
                 .anyMatch(i -> evident.get(i) == HistoryColumn.IGNORE && marks(i).areKnownMarks());
     }
 
+    /// Whether it says how often a company asks each problem.
+    boolean hasFrequencies() {
+        return frequencyColumn >= 0;
+    }
+
     boolean listsApplications() {
         List<List<String>> columns =
                 IntStream.range(0, evident.size()).mapToObj(this::cells).toList();
@@ -305,6 +311,8 @@ final class ProblemTableReader {
         if (TableReader.mostCells(rows) > COLUMNS_MAX) {
             throw new BadInputException("This table has more than 100 columns, the limit for a history.");
         }
+        List<Row> all = Stream.concat(above.stream(), rows.stream()).toList();
+        findings.keep(IntStream.range(0, evident.size()).mapToObj(this::heading).toList(), all);
         if (listsApplications()) {
             rows.forEach(row -> findings.skipLine(row.line(), text(row), "it looks like a job application"));
             return;
@@ -315,14 +323,9 @@ final class ProblemTableReader {
         guessedHeader.ifPresent(row -> findings.skipLine(row.line(), text(row), "it looks like a header"));
         List<HistoryColumn> columns = new ArrayList<>();
         for (int i = 0; i < evident.size(); i++) {
-            if (findings.wantsUnsolved()) {
-                columns.add(mayCountRows(i) ? HistoryColumn.IGNORE : evident.get(i));
-            } else {
-                askColumn(i, answers).ifPresent(columns::add);
-            }
+            askColumn(i, answers, findings.wantsUnsolved()).ifPresent(columns::add);
         }
         if (columns.size() == evident.size()) {
-            List<Row> all = Stream.concat(above.stream(), rows.stream()).toList();
             Function<Row, Optional<Boolean>> isSolved = findings.wantsUnsolved()
                     ? _ -> Optional.of(true)
                     : new RowStatuses(index, columns, all, entries, new StatusQuestions(answers))::isSolved;
@@ -341,21 +344,26 @@ final class ProblemTableReader {
         }
     }
 
-    private Optional<HistoryColumn> askColumn(int position, ImportAnswers answers) {
+    private SideBySide.Column heading(int position) {
         boolean isNamed = !header.isEmpty()
                 && !header.get(position).isEmpty()
                 && header.indexOf(header.get(position)) == position;
         String name = isNamed ? HumanFormat.oneLine(header.get(position)) : String.valueOf(position + 1);
+        return new SideBySide.Column(name, "column " + name);
+    }
+
+    /// A list of problems to do ignores an unclear column, unless the user says what it holds.
+    private Optional<HistoryColumn> askColumn(int position, ImportAnswers answers, boolean wantsUnsolved) {
+        SideBySide.Column column = heading(position);
         List<String> cells = cells(position);
-        boolean isUnclear = mayBeStatus(position) || mayCountRows(position);
+        boolean isUnclear = !wantsUnsolved && (mayBeStatus(position) || mayCountRows(position));
+        HistoryColumn likely = mayCountRows(position) ? HistoryColumn.IGNORE : used(position);
         String example = cells.isEmpty() ? "" : " (e.g. " + TextLayout.cut(cells.getFirst(), 24) + ")";
         return answers.ask(
-                        "column " + name,
-                        "What's in column " + DisplaySanitizer.quoted(name) + example + "?",
+                        column.key(),
+                        "What's in column " + DisplaySanitizer.quoted(column.name()) + example + "?",
                         COLUMNS,
-                        isUnclear
-                                ? Optional.empty()
-                                : Optional.of(used(position).id()))
+                        isUnclear ? Optional.empty() : Optional.of(likely.id()))
                 .flatMap(id -> KebabCaseEnum.of(HistoryColumn.class, id));
     }
 
@@ -434,7 +442,7 @@ final class ProblemTableReader {
             if (isSolved.orElse(false)) {
                 mentions.forEach(findings::add);
             } else if (isSolved.isPresent()) {
-                findings.skipLine(row.line(), text, "it isn't marked as solved");
+                findings.skipLine(row.line(), text, Findings.UNSOLVED);
             }
         }
     }

@@ -42,6 +42,12 @@ record StatusQuestions(ImportAnswers answers) {
                         .anyMatch(question -> question.chosen().equals(Optional.of(SOLVED)));
     }
 
+    /// Whether a table has a column of marks, maybe because the user said so.
+    boolean hasColumn() {
+        return answers.questions().stream()
+                .anyMatch(question -> question.answer().equals(Optional.of(HistoryColumn.STATUS.id())));
+    }
+
     Optional<Boolean> ask(String key, String text, Optional<Boolean> evident) {
         return answers.ask(
                         key,

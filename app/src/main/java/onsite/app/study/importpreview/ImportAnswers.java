@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import onsite.app.study.importpreview.ImportQuestion.Choice;
 
 /// The user's answers, and the questions that came up during one reading of the input.
@@ -28,6 +29,18 @@ public final class ImportAnswers {
         Optional<String> answer = given(key, choices).or(() -> evident);
         asked.put(key, new ImportQuestion(key, text, choices, answer));
         return answer;
+    }
+
+    /// What the user typed in place of Onsite's reading, such as a problem's title. It stays [#unused] if it makes no
+    /// sense to the reader.
+    public <T> Optional<T> typed(String key, Function<String, Optional<T>> reader) {
+        Optional<T> answer = typed(key).flatMap(reader);
+        answer.ifPresent(_ -> used.add(key));
+        return answer;
+    }
+
+    private Optional<String> typed(String key) {
+        return Optional.ofNullable(given.get(key)).map(String::strip).filter(text -> !text.isEmpty());
     }
 
     /// Whether the user chose to leave out an item of the preview.
@@ -55,8 +68,9 @@ public final class ImportAnswers {
     }
 
     /// The answers that fit no question, each as `KEY=ANSWER`.
-    List<String> unused() {
+    public List<String> unused() {
         return given.keySet().stream()
+                .filter(key -> typed(key).isPresent())
                 .filter(key -> !used.contains(key))
                 .map(key -> key + "=" + given.get(key))
                 .toList();

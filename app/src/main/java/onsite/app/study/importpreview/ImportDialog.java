@@ -37,7 +37,12 @@ public final class ImportDialog {
     public <T extends PendingImport> T show(Function<ImportAnswers, T> reader) {
         var answers = new ImportAnswers(given);
         T pending = reader.apply(answers);
-        ImportPreview preview = pending.preview();
+        describe(pending.preview(), answers);
+        return pending;
+    }
+
+    /// @param answers as the reader left them
+    public void describe(ImportPreview preview, ImportAnswers answers) {
         preview.summary().forEach(out::println);
         preview.items().stream()
                 .filter(item -> !item.skipped())
@@ -53,7 +58,6 @@ public final class ImportDialog {
                 "Left out until you answer:",
                 answers.open().stream().map(this::withAdvice).toList());
         section("These answers don't fit any question:", answers.unused());
-        return pending;
     }
 
     private String withAdvice(ImportQuestion question) {

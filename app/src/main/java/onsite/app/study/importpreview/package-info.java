@@ -2,9 +2,8 @@
 ///
 /// A reader turns its input and the user's [ImportAnswers] into a [PendingImport]. Where it can't be sure, it asks an
 /// [ImportQuestion], and leaves out whatever depends on a missing answer. After each answer, the input is read again,
-/// so nothing is kept in between. [ImportDialog] does that in a terminal. [onsite.app.platform.store.export.ImportLog]
-/// undoes
-/// imports.
+/// so nothing is kept in between. [ImportDialog] does that in a terminal. A page also shows the input and its reading
+/// [SideBySide]. [onsite.app.platform.store.export.ImportLog] undoes imports.
 @NullMarked
 package onsite.app.study.importpreview;
 

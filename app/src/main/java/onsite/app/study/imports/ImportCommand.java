@@ -15,6 +15,7 @@ import onsite.app.career.applications.ApplicationImport;
 import onsite.app.career.applications.ImportApplicationsCommand;
 import onsite.app.platform.command.CommandContext;
 import onsite.app.platform.command.InputFile;
+import onsite.app.platform.files.Documents;
 import onsite.app.platform.files.Spreadsheets;
 import onsite.app.platform.rounds.ImportedRoundValidator;
 import onsite.app.platform.store.Store;
@@ -33,6 +34,7 @@ import onsite.app.study.historyimport.HistoryImportCli;
 import onsite.app.study.historyimport.HistoryReader;
 import onsite.app.study.historyimport.SolutionFolder;
 import onsite.app.study.historyimport.SolutionFolderReader;
+import onsite.app.study.importpreview.ImportAnswers;
 import onsite.app.study.importpreview.ImportDialog;
 import onsite.app.study.plan.DailyTodoList;
 import onsite.catalog.Decks;
@@ -44,7 +46,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "import",
-        description = "Imports solved problems, cards, job applications or an export. Skips what's already here.")
+        description = "Imports solved problems, a list, cards, job applications, a drawing or an export. Skips what's already here.")
 public final class ImportCommand implements Runnable {
 
     private final CommandContext context;
@@ -53,7 +55,7 @@ public final class ImportCommand implements Runnable {
             paramLabel = "FILE",
             arity = "0..1",
             description = "a file from ./onsite export; or from Anki, " + AnkiImport.LIMITS
-                    + "; or a folder of LeetCode solutions, or a list of solved problems (- for standard input)")
+                    + "; or a folder of LeetCode solutions, or a list, a tracker or a drawing (- for standard input)")
     private Path file = Path.of("");
 
     @Option(names = "--replace", description = "use the file's version of whatever differs")
@@ -72,7 +74,7 @@ public final class ImportCommand implements Runnable {
     @Option(
             names = "--as",
             paramLabel = "KIND",
-            description = "what FILE holds: history, cards, applications or export")
+            description = "what FILE holds: " + ImportKind.IDS)
     private String kind = "";
 
     @Option(
@@ -170,31 +172,52 @@ public final class ImportCommand implements Runnable {
 
     private void importFile(ImportDialog dialog) throws IOException, InterruptedException {
         try (InputStream source = isStandardInput() ? System.in : Files.newInputStream(file)) {
-            BufferedInputStream in = InputFile.withTableAsText(source, file, sheet, context.err());
-            switch (kindOf(in, dialog)) {
-                case EXPORT -> importExport(in, dialog);
-                case CARDS -> importCards(in, dialog);
-                case HISTORY ->
-                    new HistoryImportCli(context, dialog, date, yes)
-                            .run(file.toString(), text(in, HistoryReader.LIST_SIZE), SolutionFolder.EMPTY);
-                case APPLICATIONS -> importApplications(text(in, ApplicationImport.SIZE), dialog);
+            ImportInput input = ImportInput.open(source, file.toString(), sheet, converted -> {
+                if (!converted.note().isEmpty()) {
+                    context.err().println(converted.noteForTerminal());
+                }
+            });
+            var problems = new HistoryImportCli(context, dialog, date, yes);
+            switch (kindOf(input, dialog)) {
+                case EXPORT -> importExport(input.in(), dialog);
+                case CARDS -> importCards(input.in(), dialog);
+                case HISTORY -> problems.run(file.toString(), text(input, HistoryReader.LIST_SIZE), SolutionFolder.EMPTY);
+                case LIST -> problems.runList(file.toString(), text(input, HistoryReader.LIST_SIZE));
+                case APPLICATIONS -> importApplications(text(input, ApplicationImport.SIZE), dialog);
+                case DRAWING -> printDesign(text(input, DrawingImport.SIZE));
+                case RESUME -> printText(input, "a résumé");
+                case QUESTION -> printText(input, "an interview question");
             }
         }
     }
 
-    private String text(InputStream in, SizeLimit limit) throws IOException {
-        return limit.readText(in).orElseThrow(() -> new BadInputException(limit.refusal(file.toString())));
+    private String text(ImportInput input, SizeLimit limit) throws IOException {
+        return input.text(limit, file.toString());
     }
 
-    private ImportKind kindOf(BufferedInputStream in, ImportDialog dialog) throws IOException {
+    /// The reading goes to standard error, so that the design can be saved.
+    private void printDesign(String text) {
+        var given = new ImportAnswers(answers);
+        var drawing = DrawingImport.of(text, given);
+        new ImportDialog(context.err(), Optional.empty(), answers).describe(drawing.preview(), given);
+        context.err().println("To correct a box, add --answer \"box NAME=KIND\".");
+        context.err().println("Save this design as design.yaml, and run ./onsite design simulate design.yaml.");
+        context.out().print(drawing.design());
+    }
+
+    private void printText(ImportInput input, String what) throws IOException {
+        Documents.readFrom(input.in()).text().lines().map(DisplaySanitizer::of).forEach(context.out()::println);
+        throw new BadInputException("This looks like " + what + ", which needs the browser:"
+                + " choose the file under Setup → Import your data. If it's something else, add --as KIND.");
+    }
+
+    private ImportKind kindOf(ImportInput input, ImportDialog dialog) throws IOException {
         if (!kind.isEmpty()) {
             return KebabCaseEnum.of(ImportKind.class, kind)
-                    .orElseThrow(() -> new BadInputException("--as takes history, cards, applications or export, not "
+                    .orElseThrow(() -> new BadInputException("--as takes " + ImportKind.IDS + ", not "
                             + DisplaySanitizer.quoted(kind) + "."));
         }
-        List<ImportKind> candidates = ImportKind.candidates(
-                in,
-                file.toString(),
+        List<ImportKind> candidates = input.candidates(
                 () -> new HistoryReader(
                         context.loadContent(), _ -> true, context.now().atZone(ZoneId.systemDefault())));
         if (candidates.size() > 1 && dialog.isInteractive()) {
@@ -213,7 +236,7 @@ public final class ImportCommand implements Runnable {
 
     private void importCards(BufferedInputStream in, ImportDialog dialog) throws IOException {
         try (Store store = context.openStore()) {
-            var cards = AnkiImport.read(in, file.toString(), Decks.read(context.content()));
+            var cards = AnkiImport.read(in, file.toString(), Decks.read(context.content()), new ImportAnswers(answers));
             dialog.addUnlessDeclined(new CardImport(cards, file.toString(), store.journal()), context.now());
         }
     }

@@ -46,7 +46,6 @@ import onsite.app.platform.web.RequestIdentity;
 import onsite.app.platform.web.Routes;
 import onsite.app.study.anki.AnkiImport;
 import onsite.app.study.historyimport.ImportedVerdicts;
-import onsite.app.study.historyimport.ProblemListReader;
 import onsite.app.study.importpreview.ImportQuestion;
 import onsite.app.study.plan.DailyTodoList;
 import onsite.coach.memory.StudyDay;
@@ -89,6 +88,11 @@ public final class ImportPages implements Routes {
         routes.post("/import/undo", this::undo);
     }
 
+    /// Answers the form that adds a list with the preview of that list and its marks.
+    public static void previewList(AppContext app, Context context, String name, String text) {
+        show(app, context, new ImportView.Prefilled(name, text), List.of(), "");
+    }
+
     /// For the pages that take a table in a text field.
     private static void sendTable(Context context) {
         String sheet = FormParams.query(context, "sheet").orElse("");
@@ -100,8 +104,7 @@ public final class ImportPages implements Routes {
                 .filter(Slug::isSlug)
                 .flatMap(app.user(context).journal().entries(PersonalList.KIND)::find)
                 .filter(entry -> !entry.removed())
-                .map(entry -> ProblemListReader.withoutChoices(entry.body().text()))
-                .<ImportView.Outcome>map(ImportView.Prefilled::new)
+                .<ImportView.Outcome>map(entry -> new ImportView.Prefilled(entry.body().name(), entry.body().text()))
                 .orElseGet(ImportView.Nothing::new);
     }
 
@@ -172,7 +175,7 @@ public final class ImportPages implements Routes {
             outcome = new ImportView.Refused(String.valueOf(e.getMessage()));
         }
         boolean isDone = outcome instanceof ImportView.Added || outcome instanceof ImportView.Merged;
-        show(context, outcome, isDone ? List.of() : request.questions(), request.note());
+        show(app, context, outcome, isDone ? List.of() : request.questions(), request.note());
     }
 
     private void undo(Context context) {
@@ -191,10 +194,10 @@ public final class ImportPages implements Routes {
     }
 
     private void show(Context context, ImportView.Outcome outcome, List<ImportQuestion> questions) {
-        show(context, outcome, questions, "");
+        show(app, context, outcome, questions, "");
     }
 
-    private void show(Context context, ImportView.Outcome outcome, List<ImportQuestion> questions, String note) {
+    private static void show(AppContext app, Context context, ImportView.Outcome outcome, List<ImportQuestion> questions, String note) {
         Journal journal = app.user(context).journal();
         List<ImportReceipt> receipts = journal.imports().current();
         List<ImportView.Earlier> earlier = receipts.stream()

@@ -10,6 +10,7 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -17,20 +18,24 @@ import java.util.stream.Stream;
 import onsite.app.career.applications.ApplicationImport;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
+import onsite.app.platform.files.Documents;
+import onsite.app.platform.files.FileText;
 import onsite.app.platform.files.Spreadsheets;
 import onsite.app.platform.rounds.ImportedRoundValidator;
 import onsite.app.platform.store.export.ExportArchive;
 import onsite.app.platform.text.BadInputException;
-import onsite.app.platform.text.SizeLimit;
+import onsite.app.platform.text.DisplaySanitizer;
 import onsite.app.platform.text.TextFileDecoder;
 import onsite.app.study.anki.AnkiImport;
 import onsite.app.study.anki.CardImport;
 import onsite.app.study.historyimport.HistoryImport;
 import onsite.app.study.historyimport.HistoryReader;
+import onsite.app.study.historyimport.ListImport;
 import onsite.app.study.historyimport.SolutionFolder;
 import onsite.app.study.historyimport.SolutionFolderReader;
 import onsite.app.study.importpreview.ImportAnswers;
 import onsite.app.study.importpreview.ImportQuestion;
+import onsite.app.study.importpreview.PendingImport;
 import onsite.exercise.KebabCaseEnum;
 import onsite.exercise.text.HumanFormat;
 
@@ -43,6 +48,8 @@ final class ImportRequest {
     private final JsonNode options;
     private final Runnable requireJudge;
     private final ImportAnswers answers;
+    private final String sheet;
+    private final Optional<ImportKind> chosenKind;
     private Optional<ImportQuestion> kindQuestion = Optional.empty();
     private Optional<ImportQuestion> sheetQuestion = Optional.empty();
     private String note = "";
@@ -54,7 +61,10 @@ final class ImportRequest {
         this.user = user;
         this.options = options;
         this.requireJudge = requireJudge;
-        this.answers = new ImportAnswers(strings("answers"));
+        Map<String, String> given = strings("answers");
+        this.sheet = Objects.requireNonNullElse(given.remove("sheet"), "");
+        this.chosenKind = KebabCaseEnum.of(ImportKind.class, Objects.requireNonNullElse(given.remove(ImportKind.KEY), ""));
+        this.answers = new ImportAnswers(given);
     }
 
     private Map<String, String> strings(String field) {
@@ -69,22 +79,23 @@ final class ImportRequest {
                 .toList();
     }
 
-    /// What was left out of a spreadsheet; may be empty.
+    /// Sentences about what was left out of a file, and about corrections that name no problem; may be empty.
     String note() {
-        return note;
+        Stream<String> unused = answers.unused().stream()
+                .filter(answer -> answer.startsWith("line "))
+                .map(answer -> "Onsite doesn't know " + DisplaySanitizer.quoted(answer.split("=", 2)[1])
+                        + ". Pick a suggestion, or type LeetCode's number.");
+        return Stream.concat(Stream.of(note), unused).collect(Collectors.joining(" ")).strip();
     }
 
-    private BufferedInputStream withTableAsText(BufferedInputStream in, String name) throws IOException {
-        return Spreadsheets.asText(
-                in, name, options.path("answers").path("sheet").asText(), table -> {
-                    note = table.note();
-                    List<ImportQuestion.Choice> choices = table.sheets().stream()
-                            .map(sheet -> new ImportQuestion.Choice(sheet, sheet))
-                            .toList();
-                    sheetQuestion = table.sheets().stream()
-                            .findFirst()
-                            .map(read -> new ImportQuestion("sheet", "Which sheet is it?", choices, Optional.of(read)));
-                });
+    private void onConverted(FileText file) {
+        note = file.note();
+        List<ImportQuestion.Choice> choices = file.sheets().stream()
+                .map(name -> new ImportQuestion.Choice(name, name))
+                .toList();
+        sheetQuestion = file.sheets().stream()
+                .findFirst()
+                .map(read -> new ImportQuestion("sheet", "Which sheet is it?", choices, Optional.of(read)));
     }
 
     private boolean isConfirmed() {
@@ -95,10 +106,9 @@ final class ImportRequest {
     ///
     /// @param replaced the keys of an export's differences to replace
     ImportView.Outcome file(BufferedInputStream upload, String name, List<String> replaced) throws IOException {
-        BufferedInputStream in = withTableAsText(upload, name);
-        List<ImportKind> candidates = ImportKind.candidates(in, name, this::historyReader);
-        Optional<ImportKind> kind = KebabCaseEnum.of(
-                ImportKind.class, options.path("answers").path("kind").asText());
+        ImportInput input = ImportInput.open(upload, name, sheet, this::onConverted);
+        List<ImportKind> candidates = chosenKind.isPresent() ? List.of() : input.candidates(this::historyReader);
+        Optional<ImportKind> kind = chosenKind;
         if (kind.isEmpty() && candidates.size() == 1) {
             kind = Optional.of(candidates.getFirst());
         }
@@ -107,28 +117,31 @@ final class ImportRequest {
             return new ImportView.Nothing();
         }
         return switch (kind.get()) {
-            case EXPORT -> export(in, name, replaced, isConfirmed());
-            case CARDS -> cards(in, name, isConfirmed());
-            case HISTORY -> history(name, text(in, HistoryReader.LIST_SIZE), SolutionFolder.EMPTY);
-            case APPLICATIONS -> new ImportView.Applications(text(in, ApplicationImport.SIZE));
+            case EXPORT -> export(input.in(), name, replaced, isConfirmed());
+            case CARDS -> cards(input.in(), name, isConfirmed());
+            case HISTORY -> history(name, input.text(HistoryReader.LIST_SIZE, THIS_FILE), SolutionFolder.EMPTY);
+            case LIST -> list(name, input.text(HistoryReader.LIST_SIZE, THIS_FILE));
+            case APPLICATIONS -> new ImportView.Applications(input.text(ApplicationImport.SIZE, THIS_FILE));
+            case DRAWING -> {
+                var drawing = DrawingImport.of(input.text(DrawingImport.SIZE, THIS_FILE), answers);
+                yield new ImportView.Drawing(drawing.preview(), drawing.design());
+            }
+            case RESUME -> new ImportView.Resume(Documents.readFrom(input.in()).text());
+            case QUESTION -> new ImportView.Question(Documents.readFrom(input.in()).text());
         };
     }
 
     /// A script's export or cards are added at once.
     ImportView.Outcome fileFromScript(BufferedInputStream in, String name, List<String> replaced) throws IOException {
-        if (Spreadsheets.recognizes(in, name)) {
+        if (Spreadsheets.recognizes(in, name) || Documents.recognizes(in)) {
             return file(in, name, replaced);
         }
         if (!AnkiImport.recognizes(in, name)) {
             return export(in, name, replaced, true);
         }
-        return ImportKind.candidates(in, name, this::historyReader).getFirst() == ImportKind.CARDS
+        return new ImportInput(in, name, false).candidates(this::historyReader).getFirst() == ImportKind.CARDS
                 ? cards(in, name, true)
                 : file(in, name, replaced);
-    }
-
-    private static String text(InputStream in, SizeLimit limit) throws IOException {
-        return limit.readText(in).orElseThrow(() -> new BadInputException(limit.refusal(THIS_FILE)));
     }
 
     private ImportView.Outcome export(InputStream in, String name, List<String> replaced, boolean adds)
@@ -141,7 +154,7 @@ final class ImportRequest {
     }
 
     private ImportView.Outcome cards(BufferedInputStream in, String name, boolean adds) throws IOException {
-        var cards = new CardImport(AnkiImport.read(in, THIS_FILE, app.decks()), name, user.journal());
+        var cards = new CardImport(AnkiImport.read(in, THIS_FILE, app.decks(), answers), name, user.journal());
         return adds
                 ? new ImportView.Added(cards.add(app.now()), "/cards", "See your cards")
                 : new ImportView.Previewed(cards.preview());
@@ -194,12 +207,25 @@ final class ImportRequest {
         if (found.needsJudge()) {
             requireJudge.run();
         }
-        List<String> sentences = new ArrayList<>(user.journal().imports().from(source, () -> found.add(app.now())));
+        List<String> sentences = add(source, found);
         app.submissions().judgeImported();
+        return new ImportView.Added(sentences, "/today", "See what's next");
+    }
+
+    private ImportView.Outcome list(String source, String text) {
+        var input = new ListImport.Input(source, text, options.path("date").asText());
+        var found = new ListImport(app.content(), historyReader(), input, answers, user.journal(), user.practice().now());
+        return isConfirmed()
+                ? new ImportView.Added(add(source, found), "/lists", "See your lists")
+                : new ImportView.Previewed(found.preview());
+    }
+
+    private List<String> add(String source, PendingImport found) {
+        List<String> sentences = new ArrayList<>(user.journal().imports().from(source, () -> found.add(app.now())));
         if (!answers.open().isEmpty()) {
             sentences.add("Left out whatever depends on "
                     + HumanFormat.count(answers.open().size(), "unanswered question") + ".");
         }
-        return new ImportView.Added(sentences, "/today", "See what's next");
+        return sentences;
     }
 }

@@ -11,7 +11,7 @@
   <header>
     <p class="trail">@if(inGroup)<a href="/account">Your account</a>@else<a href="/setup">Setup</a>@endif</p>
     <h1>Import your data</h1>
-    <p class="lead">Bring your LeetCode history, Anki cards, job applications or an export. You'll see what Onsite found before it changes anything.</p>
+    <p class="lead">Drop or paste anything: a tracker, a list of problems, cards, job applications, a drawing, your résumé, a question or an export. You'll see how Onsite reads it before it changes anything.</p>
   </header>
   <form id="importing" class="stack">
     <div class="field">
@@ -19,7 +19,7 @@
       <input type="file" id="file" aria-describedby="limits"
         data-bytes-max="${view.limit().bytes()}" data-too-large="${view.limit().refusal("This file")}"
         data-package-bytes-max="${AnkiImport.PACKAGE.bytes()}" data-package-too-large="${AnkiImport.PACKAGE.refusal("This file")}">
-      <p class="hint-line" id="limits">A list, a CSV file, or an XLSX file of ${Spreadsheets.LIMITS}. From Onsite, up to ${view.limit().words()}. From Anki, ${AnkiImport.LIMITS}.</p>
+      <p class="hint-line" id="limits">Text, CSV, PDF, DOCX, draw.io, Excalidraw or Mermaid, or an XLSX file of ${Spreadsheets.LIMITS}. From Onsite, up to ${view.limit().words()}. From Anki, ${AnkiImport.LIMITS}.</p>
       @if(inGroup)<p class="hint-line">On your own computer, <code>./onsite export onsite.json</code> turns your data folder into such a file.</p>@endif
     </div>
     <div class="field">
@@ -37,8 +37,9 @@
     </div>
     @endif
     <div class="field">
-      <label for="list">Or paste a list or a table</label>
-      <textarea id="list" rows="4" spellcheck="false" placeholder="1, 15, 20-23&#10;200. Number of Islands 2025-03-14">@if(view.outcome() instanceof ImportView.Prefilled prefilled)${prefilled.list()}@endif</textarea>
+      <label for="list">Or paste it</label>
+      <textarea id="list" rows="4" spellcheck="false" placeholder="1, 15, 20-23&#10;200. Number of Islands 2025-03-14"
+        data-name="${view.outcome() instanceof ImportView.Prefilled sent ? sent.name() : null}">@if(view.outcome() instanceof ImportView.Prefilled prefilled)${prefilled.list()}@endif</textarea>
     </div>
     <div class="field">
       <label for="date">If a problem has no date, when did you solve it?</label>
@@ -50,10 +51,11 @@
   </form>
   <p class="notice bad" id="trouble" role="alert" hidden></p>
   <form id="imported" class="stack" tabindex="-1">
+    @if(!view.basics().isEmpty())<div class="fields">@template.study.imports.questions(questions = view.basics())</div>@endif
     @if(view.outcome() instanceof ImportView.Refused refused)
     <p class="notice bad" role="alert">${refused.complaint()}</p>
-    @elseif(view.outcome() instanceof ImportView.Previewed previewed)
-    <div class="notice" role="status">@for(var sentence : previewed.preview().summary())<p>${sentence}</p>@endfor</div>
+    @elseif(view.preview().isPresent())
+    <div class="notice" role="status">@for(var sentence : view.preview().get().summary())<p>${sentence}</p>@endfor</div>
     @endif
     @if(!view.note().isEmpty())<p class="notice warn" id="sheets">${view.note()}</p>@endif
     @if(!view.open().isEmpty())
@@ -61,14 +63,30 @@
     <p class="hint-line">Onsite leaves out whatever you don't answer.</p>
     @template.study.imports.questions(questions = view.open())
     @endif
-    @if(!view.answered().isEmpty())
-    <details open="${view.answered().size() <= 3}">
+    @if(!view.details().isEmpty())
+    <details open="${view.details().size() <= 3}">
       <summary>Change how Onsite reads it</summary>
-      <div class="stack">@template.study.imports.questions(questions = view.answered())</div>
+      <div class="stack">@template.study.imports.questions(questions = view.details())</div>
     </details>
     @endif
-    @if(view.outcome() instanceof ImportView.Previewed previewed)
-    @template.study.imports.preview(preview = previewed.preview())
+    @if(view.preview().isPresent())@template.study.imports.preview(view = view, preview = view.preview().get())@endif
+    @if(view.outcome() instanceof ImportView.Drawing drawing)
+    <input type="hidden" name="text" value="${drawing.design()}">
+    <div class="row"><button formmethod="post" formaction="/simulator" class="primary big">Open it in the simulator</button></div>
+    @elseif(view.outcome() instanceof ImportView.Resume resume)
+    @template.study.imports.text(name = "resume", text = resume.text(), hint = "Correct anything that's wrong. Onsite saves only the lines that you pick next.")
+    <div class="row"><button formmethod="post" formaction="/paste/resume" class="primary big">Pick lines to be asked about</button></div>
+    @elseif(view.outcome() instanceof ImportView.Question question)
+    @template.study.imports.text(name = "text", text = question.text(), hint = "Keep one question, with any examples and constraints.")
+    <div class="stack" role="group" aria-labelledby="kinds">
+      <b id="kinds">What kind of question is it?</b>
+      <div class="row">
+        <button formmethod="post" formaction="/pasted-problems">Coding</button>
+        <button formmethod="post" formaction="/pasted-designs">System design</button>
+        <button formmethod="post" formaction="/paste" name="kind" value="story">Behavioral: a story</button>
+        <button formmethod="post" formaction="/paste" name="kind" value="opinion">Behavioral: an opinion</button>
+      </div>
+    </div>
     @elseif(view.outcome() instanceof ImportView.Applications applications)
     <input type="hidden" name="table" value="${applications.table()}">
     <div class="row">

@@ -17,9 +17,6 @@ import onsite.exercise.text.HumanFormat;
 
 /// Checks the name and the text of a candidate's list, and reads its problems.
 public record PersonalListForm(LoadedContent content, Journal journal, Form form) {
-    public static final String TOO_LONG =
-            "A list can have up to 500,000 characters. Keep only the problems that you want to solve.";
-
     /// Empty if the form has complaints.
     ///
     /// @param byFrequency see [PersonalList#byFrequency]
@@ -27,7 +24,7 @@ public record PersonalListForm(LoadedContent content, Journal journal, Form form
         checkName(id);
         form.require("text", "Paste some problems, or choose a file.");
         if (form.value("text").length() > PersonalList.TEXT_MAX) {
-            form.complain("text", TOO_LONG);
+            form.complain("text", PersonalList.TOO_LONG);
         }
         if (form.hasComplaints()) {
             return Optional.empty();

@@ -19,6 +19,7 @@ import onsite.app.platform.registry.PersonalList;
 import onsite.app.platform.schedule.StoredInterviewTarget;
 import onsite.app.platform.store.JournalEntries;
 import onsite.app.platform.store.JournalEntry;
+import onsite.app.platform.text.BadInputException;
 import onsite.app.platform.text.RefusalException;
 import onsite.app.platform.text.Refusals;
 import onsite.app.platform.web.FormParams;
@@ -27,6 +28,7 @@ import onsite.app.platform.web.Paging;
 import onsite.app.platform.web.RepeatedForms;
 import onsite.app.platform.web.Routes;
 import onsite.app.study.historyimport.ProblemListReader;
+import onsite.app.study.imports.ImportPages;
 import onsite.exercise.ExerciseInfo;
 import onsite.exercise.Problem;
 import onsite.exercise.Slug;
@@ -34,7 +36,6 @@ import onsite.exercise.Slug;
 /// Routes for the candidate's own lists, on a page that also has their stars and notes.
 public record PersonalListPages(AppContext app) implements Routes {
     private static final String PATH = "/lists";
-    private static final int LISTS_MAX = 100;
 
     /// @param plan the target whose plan can follow a list
     /// @param deleted the list that was just deleted
@@ -176,11 +177,14 @@ public record PersonalListPages(AppContext app) implements Routes {
                 .filter(id -> !id.isEmpty())
                 .map(id -> ListAttachment.of(user, id));
         Form form = typed(context);
-        if (stored(user).current().size() >= LISTS_MAX) {
-            form.complain("name", "You can have up to " + LISTS_MAX + " lists. Delete one first.");
+        if (stored(user).current().size() >= PersonalList.LISTS_MAX) {
+            form.complain("name", "You can have up to " + PersonalList.LISTS_MAX + " lists. Delete one first.");
         }
         String id = app.newId().text();
-        if (save(user, context, id, form, Optional.empty())) {
+        if (place.isEmpty() && hasMarks(form)) {
+            user.drafts().closeForm(context);
+            ImportPages.previewList(app, context, form.value("name"), form.value("text"));
+        } else if (save(user, context, id, form, Optional.empty())) {
             place.ifPresent(found -> found.attach(Optional.of(id), user.journal(), app.now()));
             // Only the list's own page offers to import its marks.
             Optional<String> back = place.filter(_ ->
@@ -191,6 +195,16 @@ public record PersonalListPages(AppContext app) implements Routes {
             showNew(context.status(422), place.get(), form);
         } else {
             showAll(user, context.status(422), form);
+        }
+    }
+
+    private boolean hasMarks(Form form) {
+        try {
+            return !form.hasComplaints()
+                    && form.value("text").length() <= PersonalList.TEXT_MAX
+                    && new ProblemListReader(app.content()).hasMarks(form.value("text"));
+        } catch (BadInputException _) {
+            return false; // the form says why
         }
     }
 

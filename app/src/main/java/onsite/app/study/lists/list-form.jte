@@ -1,6 +1,5 @@
 @import onsite.app.platform.files.Spreadsheets
 @import onsite.app.platform.registry.PersonalList
-@import onsite.app.study.lists.PersonalListForm
 @param onsite.app.platform.web.PageLayout chrome
 @param onsite.app.platform.html.Form form
 @param String action
@@ -16,7 +15,7 @@
   <div class="field">
     <label for="list-text">Problems</label>
     <textarea id="list-text" name="text" rows="8" spellcheck="false" autofocus="${!complaint.isEmpty()}"
-        data-max="${PersonalList.TEXT_MAX}" data-too-long="${PersonalListForm.TOO_LONG}"
+        data-max="${PersonalList.TEXT_MAX}" data-too-long="${PersonalList.TOO_LONG}"
         aria-invalid="${complaint.isEmpty() ? null : "true"}" aria-describedby="list-text-about">${form.value("text")}</textarea>
     @if(complaint.isEmpty())
     <p id="list-text-about" class="hint-line">One LeetCode number, title or link on each line. A spreadsheet or a CSV file of company questions works, too.</p>

@@ -18,6 +18,7 @@ import onsite.app.RecordedPractice;
 import onsite.app.Server;
 import onsite.app.platform.store.Store;
 import onsite.app.study.anki.AnkiImport;
+import onsite.app.study.importpreview.ImportAnswers;
 import onsite.catalog.Decks;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
@@ -100,7 +101,7 @@ class OwnCardsTest {
         var in = new BufferedInputStream(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)));
         server.close();
         try (Store store = Store.open(home.resolve("onsite.db"))) {
-            AnkiImport.read(in, "deck.txt", Decks.read(home)).addTo(store.journal(), clock.instant());
+            AnkiImport.read(in, "deck.txt", Decks.read(home), new ImportAnswers(Map.of())).addTo(store.journal(), clock.instant());
         }
         start();
     }

@@ -38,7 +38,7 @@ class HistoryReaderTest {
     private Path folder;
 
     private final Map<String, String> given = new HashMap<>();
-    private HistoryReader.History history = new HistoryReader.History(List.of(), List.of());
+    private HistoryReader.History history = new HistoryReader.History(List.of(), List.of(), new Findings(false));
 
     /// The solves with their dates, then the keys of the open questions.
     private List<String> read(String list, SolutionFolder files) {

@@ -56,7 +56,7 @@ class ImportFlowTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        a.txt  | 146\tLRU Cache\tDone¶322\tCoin Change\tTo do | [HISTORY]
+        a.txt  | 146\tLRU Cache\tDone¶322\tCoin Change\tTo do | [LIST]
         a.txt  | 1\t2024-03-05                                | [HISTORY]
         a.csv  | Number,Title,Date¶1,Two Sum,2026-03-04       | [HISTORY]
         a.csv  | Company,Problem¶Acme,Two Sum                 | [HISTORY]
@@ -78,7 +78,7 @@ class ImportFlowTest {
     void theKindIsRecognizedOrAmbiguous(String name, String text, String expected) throws IOException {
         var in = new BufferedInputStream(
                 new ByteArrayInputStream(text.replace('¶', '\n').getBytes(StandardCharsets.UTF_8)));
-        assertThat(ImportKind.candidates(in, name, ImportFlowTest::reader)).hasToString(expected);
+        assertThat(new ImportInput(in, name, false).candidates(ImportFlowTest::reader)).hasToString(expected);
     }
 
     private static HistoryReader reader() {

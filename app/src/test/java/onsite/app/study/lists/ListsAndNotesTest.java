@@ -258,9 +258,19 @@ class ListsAndNotesTest {
     }
 
     @Test
-    void aListWithMarksOffersToImportThem() throws Exception {
+    void aNewListWithMarksGoesToItsPreviewAndIsNotSavedYet() throws Exception {
         String text = "Title,Progress\nGas Station,Done\nLRU Cache,Not started";
-        String list = post("/lists", Map.of("name", "With marks", "text", text));
+        var reply = Jsoup.parse(api.form("/lists", Map.of("name", "Half done", "text", text)).body());
+
+        assertThat(reply.select("#list[data-name='Half done']").getFirst().wholeText()).isEqualTo(text);
+        assertThat(page("/lists")).doesNotContain("Half done");
+    }
+
+    @Test
+    void aListThatGetsMarksOffersToImportThem() throws Exception {
+        String text = "Title,Progress\nGas Station,Done\nLRU Cache,Not started";
+        String list = post("/lists", Map.of("name", "With marks", "text", "Gas Station"));
+        post(list, Map.of("name", "With marks", "text", text));
 
         String preview = select(list, "#marks a").attr("href");
         assertThat(select(preview, "#list").getFirst().wholeText()).isEqualTo(text);

@@ -15,7 +15,8 @@ import onsite.systemdesign.imports.ImportedDrawing.Box;
 ///
 /// @param details may be empty
 /// @param icon see [Box]
-record BoxText(String name, String details, boolean isCylinder, String icon) {
+/// @param role see [Box]
+record BoxText(String name, String details, boolean isCylinder, String icon, Optional<ImportedDrawing.Role> role) {
     /// Leaves room for the number of a name that's taken.
     private static final int NAME_MAX = DiagramEditor.NAME_MAX - 4;
 
@@ -43,7 +44,7 @@ record BoxText(String name, String details, boolean isCylinder, String icon) {
         String icon = box.icon();
         boolean isUnnamed = box.text().isBlank() && !icon.isEmpty();
         BoxText words = of(isUnnamed ? nameOf(icon) : box.text());
-        return new BoxText(words.name, words.details, box.isCylinder(), icon);
+        return new BoxText(words.name, words.details, box.isCylinder(), icon, box.role());
     }
 
     private static String nameOf(String icon) {
@@ -61,13 +62,14 @@ record BoxText(String name, String details, boolean isCylinder, String icon) {
         int nameLines = nameLines(lines);
         String name = String.join(" ", lines.subList(0, nameLines)).replaceFirst("^[@ ]+", "");
         if (name.length() > NAME_MAX) {
-            return new BoxText(shortened(name), String.join("\n", lines), false, "");
+            return new BoxText(shortened(name), String.join("\n", lines), false, "", Optional.empty());
         }
         return new BoxText(
                 name.isEmpty() ? "Unnamed" : name,
                 String.join("\n", lines.subList(nameLines, lines.size())),
                 false,
-                "");
+                "",
+                Optional.empty());
     }
 
     /// People break a name to fit its box, as in `Load`, `balancer`.
@@ -88,6 +90,9 @@ record BoxText(String name, String details, boolean isCylinder, String icon) {
 
     /// Whether it names the clients, wherever it is in the drawing.
     boolean isClient() {
+        if (role.isPresent()) {
+            return role.get() instanceof ImportedDrawing.Client;
+        }
         return CLIENT.matcher(words(name)).matches() || (CLIENT.matcher(icon).matches() && !isTechnical());
     }
 
@@ -100,7 +105,8 @@ record BoxText(String name, String details, boolean isCylinder, String icon) {
     boolean isTechnical() {
         boolean isApp = words(name).matches("(.* )?app(lication)?s?")
                 && Product.in(name).isEmpty();
-        return isCylinder
+        return chosenKind().isPresent()
+                || isCylinder
                 || (!isApp && writtenType().isPresent())
                 || (!hasClientIcon() && iconType().isPresent());
     }
@@ -116,7 +122,7 @@ record BoxText(String name, String details, boolean isCylinder, String icon) {
 
     /// Whether anything says what kind of part it is.
     boolean hasKnownType() {
-        return isCylinder || writtenType().isPresent() || iconType().isPresent();
+        return role.isPresent() || isCylinder || writtenType().isPresent() || iconType().isPresent();
     }
 
     boolean isStore() {
@@ -157,8 +163,17 @@ record BoxText(String name, String details, boolean isCylinder, String icon) {
                 .strip();
     }
 
-    /// The words decide, and then the shape. An icon of the same kind adds its product.
+    private Optional<ComponentKind> chosenKind() {
+        return role.flatMap(it -> it instanceof ImportedDrawing.Part(ComponentKind kind) ? Optional.of(kind) : Optional.empty());
+    }
+
     PartType type() {
+        PartType drawn = drawnType();
+        return chosenKind().map(drawn::as).orElse(drawn);
+    }
+
+    /// The words decide, and then the shape. An icon of the same kind adds its product.
+    private PartType drawnType() {
         Optional<PartType> shown = iconType();
         return writtenType()
                 .map(type -> shown.filter(

@@ -40,7 +40,8 @@ final class ClientFinder {
 
     private void add(Predicate<String> isClient) {
         for (String id : boxes.keySet()) {
-            if (!clients.contains(id) && !box(id).isCylinder() && isClient.test(id)) {
+            boolean mayBe = box(id).role().isPresent() ? box(id).isClient() : !box(id).isCylinder();
+            if (!clients.contains(id) && mayBe && isClient.test(id)) {
                 clients.add(id);
             }
         }

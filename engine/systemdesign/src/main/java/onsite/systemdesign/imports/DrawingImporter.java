@@ -22,6 +22,9 @@ import onsite.systemdesign.imports.ImportedDrawing.Group;
 /// Adds a drawing to a design, and keeps what's already there. It writes names, kinds, arrows and words. It leaves
 /// every decision open that the drawing doesn't state, such as whether a caller waits.
 public final class DrawingImporter {
+    /// The start of a design that can be simulated. A drawing has no load of its own.
+    public static final String ASSUMED_LOAD = "load: {rate: 100/s}\n";
+
     private static final String CLIENTS = DiagramLayout.CLIENTS;
 
     /// Each edit reads the whole design again.

@@ -3,6 +3,7 @@ package onsite.systemdesign.imports;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import onsite.simulation.design.ComponentKind;
 import onsite.systemdesign.drawing.DiagramLayout.Position;
 
 /// A drawing from another tool, as it was drawn.
@@ -40,11 +41,24 @@ public record ImportedDrawing(
 
     /// @param text may be empty, or have several lines
     /// @param icon what its picture shows, such as `load balancer`; may be empty
-    public record Box(String id, String text, boolean isCylinder, String icon, Optional<Position> at) {
+    /// @param role what the user said that it is
+    public record Box(
+            String id, String text, boolean isCylinder, String icon, Optional<Position> at, Optional<Role> role) {
+        public Box(String id, String text, boolean isCylinder, String icon, Optional<Position> at) {
+            this(id, text, isCylinder, icon, at, Optional.empty());
+        }
+
         public Box(String id, String text, boolean isCylinder, Optional<Position> at) {
             this(id, text, isCylinder, "", at);
         }
     }
+
+    /// The thing that a box stands for.
+    public sealed interface Role {}
+
+    public record Client() implements Role {}
+
+    public record Part(ComponentKind kind) implements Role {}
 
     /// A subgraph, a frame, or a shape around boxes.
     ///
@@ -61,6 +75,34 @@ public record ImportedDrawing(
     public record Link(String from, String to, String label, boolean isTwoWay) {}
 
     public record Note(String text, Optional<Position> at) {}
+
+    public ImportedDrawing withRole(String id, Role role) {
+        List<Box> all = boxes.stream()
+                .map(box -> box.id().equals(id)
+                        ? new Box(id, box.text(), box.isCylinder(), box.icon(), box.at(), Optional.of(role))
+                        : box)
+                .toList();
+        return new ImportedDrawing(all, groups, links, notes, skipped, remarks, flow);
+    }
+
+    /// Leaves out a box, and its arrows.
+    public ImportedDrawing without(String id) {
+        List<Group> smaller = groups.stream()
+                .map(group -> new Group(
+                        group.id(),
+                        group.title(),
+                        group.members().stream().filter(member -> !member.equals(id)).toList(),
+                        group.at()))
+                .toList();
+        return new ImportedDrawing(
+                boxes.stream().filter(box -> !box.id().equals(id)).toList(),
+                smaller,
+                links.stream().filter(link -> !link.from().equals(id) && !link.to().equals(id)).toList(),
+                notes,
+                skipped,
+                remarks,
+                flow);
+    }
 
     ImportedDrawing withSkipped(List<String> more) {
         List<String> all = Stream.concat(skipped.stream(), more.stream()).toList();

@@ -7,7 +7,7 @@
 /// [DrawingReader] recognizes the format. [DrawioParser] and [ExcalidrawParser] list the elements that
 /// [FreeformDrawing] sorts and connects. That and [MermaidParser] return an [ImportedDrawing], which knows nothing
 /// about systems. [DrawingImporter] writes it into a design: [BoxText] names a part and picks its kind, [ClientFinder]
-/// finds the clients, and [CallGraph] the calls.
+/// finds the clients, and [CallGraph] the calls. [BoxReading] says what they took each box for.
 @NullMarked
 package onsite.systemdesign.imports;
 

@@ -36,10 +36,11 @@ public final class ImportLeftovers {
     static final Set<String> BY_SUBMISSION =
             Set.of(LinkedKind.DONE.word(), LinkedKind.CORRECTION.word(), ImportLog.RETRACTIONS.word());
 
-    /// The kinds that imports of cards, applications and solved problems write, apart from pictures.
+    /// The kinds that imports of cards, applications, lists and solved problems write, apart from pictures.
     private static final Set<String> IMPORTED = Set.of(
             LinkedKind.OWN_CARD.word(),
             LinkedKind.OWN_EXERCISE.word(),
+            LinkedKind.OWN_LIST.word(),
             LinkedKind.APPLICATION.word(),
             LinkedKind.DONE.word());
 

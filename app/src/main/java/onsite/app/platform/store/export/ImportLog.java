@@ -171,6 +171,7 @@ public final class ImportLog {
         Set<String> changed = changedApplications(receipt);
         return retract(LinkedKind.OWN_CARD, receipt, practiced::contains, at)
                 + retract(LinkedKind.OWN_EXERCISE, receipt, practiced::contains, at)
+                + retract(LinkedKind.OWN_LIST, receipt, _ -> false, at)
                 + retract(LinkedKind.APPLICATION, receipt, id -> changed.contains(LinkedKind.application(id)), at);
     }
 
