@@ -1,6 +1,7 @@
 package onsite.app.study.imports;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,7 +55,7 @@ record DrawingImport(ImportPreview preview, String design) {
         Map<Box, String> keys = keys(drawn);
         ImportedDrawing drawing = corrected(drawn, keys, answers);
         Map<String, BoxReading> readings = BoxReading.of(drawing).stream()
-                .collect(Collectors.toMap(reading -> reading.box().id(), reading -> reading, (first, _) -> first));
+                .collect(Collectors.toMap(reading -> reading.box().id(), reading -> reading, (first, _) -> first, LinkedHashMap::new));
         List<SideBySide.Row> rows = new ArrayList<>();
         keys.forEach((box, key) -> {
             Optional<BoxReading> reading = Optional.ofNullable(readings.get(box.id()));
@@ -65,13 +66,28 @@ record DrawingImport(ImportPreview preview, String design) {
                     List.of(original), key, role, reading.map(DrawingImport::note).orElse(""), Optional.empty()));
         });
 
-        DrawingImporter.Result imported = DrawingImporter.into(DrawingImporter.ASSUMED_LOAD, drawing, false);
+        DrawingImporter.Result imported =
+                DrawingImporter.into(DrawingImporter.ASSUMED_LOAD, settled(drawing, readings.values()), false);
         String found = "Found %s and %s."
                 .formatted(HumanFormat.count(drawn.boxes().size(), "box", "boxes"), HumanFormat.count(drawn.links().size(), "arrow"));
-        List<String> summary = Stream.of(found, imported.notice()).filter(text -> !text.isEmpty()).toList();
+        List<String> summary = Stream.of(found, guesses(readings.values()), imported.notice()).filter(text -> !text.isEmpty()).toList();
         var preview = new ImportPreview(
                 Optional.empty(), summary, List.of(), List.of(), SideBySide.of(List.of(), rows, List.of()));
         return new DrawingImport(preview, DiagramLayout.with(imported.text(), CanvasInsertion.of(imported, Map.of())));
+    }
+
+    /// The preview asks about the guesses, so the importer needn't.
+    private static ImportedDrawing settled(ImportedDrawing drawing, Collection<BoxReading> readings) {
+        ImportedDrawing settled = drawing;
+        for (BoxReading reading : readings) {
+            settled = reading.isGuess() ? settled.withRole(reading.box().id(), reading.role()) : settled;
+        }
+        return settled;
+    }
+
+    private static String guesses(Collection<BoxReading> readings) {
+        List<String> names = readings.stream().filter(BoxReading::isGuess).map(BoxReading::name).distinct().toList();
+        return names.isEmpty() ? "" : "Onsite had to guess about " + HumanFormat.list(names, "and") + ".";
     }
 
     /// A box's name, with a number if another box has it, too.

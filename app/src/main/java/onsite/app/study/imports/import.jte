@@ -23,6 +23,11 @@
       @if(inGroup)<p class="hint-line">On your own computer, <code>./onsite export onsite.json</code> turns your data folder into such a file.</p>@endif
     </div>
     <div class="field">
+      <label for="list">Or paste it</label>
+      <textarea id="list" rows="4" spellcheck="false" placeholder="1, 15, 20-23&#10;200. Number of Islands 2025-03-14"
+        data-name="${view.outcome() instanceof ImportView.Prefilled sent ? sent.name() : null}">@if(view.outcome() instanceof ImportView.Prefilled prefilled)${prefilled.list()}@endif</textarea>
+    </div>
+    <div class="field">
       <label for="folder">Or a folder of solutions</label>
       <input type="file" id="folder" webkitdirectory aria-describedby="tools"
         data-files="${SolutionFolder.FILES}" data-ignored="${SolutionFolder.IGNORED}" data-file-bytes-max="${SolutionFolder.FILE_BYTES_MAX}"
@@ -36,11 +41,6 @@
       <p class="hint-line" id="commits">Better for a Git repository, because Onsite can read the dates of your commits.</p>
     </div>
     @endif
-    <div class="field">
-      <label for="list">Or paste it</label>
-      <textarea id="list" rows="4" spellcheck="false" placeholder="1, 15, 20-23&#10;200. Number of Islands 2025-03-14"
-        data-name="${view.outcome() instanceof ImportView.Prefilled sent ? sent.name() : null}">@if(view.outcome() instanceof ImportView.Prefilled prefilled)${prefilled.list()}@endif</textarea>
-    </div>
     <div class="field">
       <label for="date">If a problem has no date, when did you solve it?</label>
       <input type="date" id="date" aria-describedby="assumed">

@@ -1,7 +1,8 @@
 /// The Import page ([ImportPages]) and `onsite import` ([ImportCommand]): preview, questions, adding and undo.
 ///
-/// [ImportKind] recognizes what somebody brought. `historyimport` reads solved problems, `anki` reads cards, and
-/// `career.applications` reads job trackers.
+/// [ImportInput] recognizes what somebody brought. `historyimport` reads lists and solved problems, `anki` reads cards,
+/// `career.applications` reads job trackers, and [DrawingImport] drawings. A résumé or a question goes on to its own
+/// page.
 @NullMarked
 package onsite.app.study.imports;
 

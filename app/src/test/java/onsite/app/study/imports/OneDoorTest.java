@@ -152,7 +152,7 @@ class OneDoorTest {
     @Test
     void aDrawingsBoxesAreListedAndCanBeCorrected() throws IOException {
         String drawing = "flowchart LR\nAlice --> Orders --> Ledger\nOrders --> Legend";
-        assertThat(bring("a.mmd", drawing).err()).contains("box Alice=client", "box Ledger=service");
+        assertThat(bring("a.mmd", drawing).err()).contains("guess about Alice, Orders, Ledger and Legend.", "box Alice=client", "box Ledger=service");
 
         Ran ran = bring("a.mmd", drawing, "--answer", "box Ledger=database", "--answer", "box Legend=skip", "--answer", "box Alice=scheduler");
 

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import onsite.systemdesign.drawing.DiagramLayout;
 import onsite.systemdesign.imports.ImportedDrawing.Box;
 import onsite.systemdesign.imports.ImportedDrawing.Role;
@@ -11,7 +12,7 @@ import onsite.systemdesign.imports.ImportedDrawing.Role;
 /// How [DrawingImporter] reads a box.
 ///
 /// @param isGuess whether neither its words nor its picture say so
-/// @param callees the names of the parts that it calls; for a client, those that any client calls
+/// @param callees the names of the parts that it calls
 public record BoxReading(Box box, String name, Role role, boolean isGuess, List<String> callees) {
 
     /// One for each box, in the drawing's order.
@@ -25,11 +26,10 @@ public record BoxReading(Box box, String name, Role role, boolean isGuess, List<
         return drawing.boxes().stream()
                 .map(box -> {
                     BoxText words = BoxText.of(box);
-                    String id = clients.contains(box) ? DiagramLayout.CLIENTS : box.id();
-                    List<String> callees = graph.calls().stream()
-                            .filter(call -> call.from().equals(id) && !call.to().equals(id))
-                            .map(call -> names.getOrDefault(call.to(), call.to()))
-                            .toList();
+                    Stream<String> called = clients.contains(box)
+                            ? drawing.links().stream().filter(link -> link.from().equals(box.id())).map(ImportedDrawing.Link::to)
+                            : graph.calls().stream().filter(call -> call.from().equals(box.id())).map(CallGraph.Call::to);
+                    List<String> callees = called.filter(names::containsKey).map(names::get).distinct().toList();
                     return clients.contains(box)
                             ? new BoxReading(box, words.name(), new ImportedDrawing.Client(), !words.isClient(), callees)
                             : new BoxReading(
