@@ -100,7 +100,7 @@ public final class AnkiImport {
                 start.replaceFirst("^(\ufeff|ï»¿)", "").lines().findFirst().orElse("");
         return isZip(in)
                 || AnkiTextReader.HEADER.matcher(first).matches()
-                || AnkiTextReader.namesCardColumns(first)
+                || AnkiTextReader.namesCardColumns(start)
                 || (name.toLowerCase(Locale.ROOT).endsWith(".txt")
                         && first.contains("\t")
                         && !first.matches("(?i)\\s*\\{\\s*\".*|(.*\t)?company( name)?(\t.*)?"));

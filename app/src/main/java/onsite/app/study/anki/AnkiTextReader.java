@@ -11,6 +11,7 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import onsite.app.platform.text.Csv;
 import onsite.app.platform.text.TableReader;
@@ -33,6 +34,7 @@ final class AnkiTextReader {
     /// Protects no-break spaces, which indent code, from the table reader.
     private static final char KEPT_SPACE = '\u2007';
 
+    private static final int HEADER_ROWS = 10;
     private static final int PIECE_CHARACTERS = 1_000_000;
     private static final Pattern INDENT = Pattern.compile("(?m)^[ \\t]+");
 
@@ -53,9 +55,13 @@ final class AnkiTextReader {
         this.body = String.join("\n", lines).replace('\u00a0', KEPT_SPACE);
     }
 
-    /// Whether a table's first line names its columns as those of cards.
-    static boolean namesCardColumns(String line) {
-        return CardColumns.areNames(List.of(line.split("[\\t,;|]", -1)));
+    /// Whether one of a text's first lines names the columns of cards. A Markdown table with links to problems is a
+    /// tracker, even if its columns are called Question and Answer.
+    static boolean namesCardColumns(String start) {
+        return start.lines()
+                .limit(HEADER_ROWS)
+                .filter(line -> !line.contains("|") || !start.contains("/problems/"))
+                .anyMatch(line -> CardColumns.areNames(List.of(line.split("[\\t,;|]", -1))));
     }
 
     /// Reads a file that Onsite wrote, a piece at a time. All its fields are quoted, so a row ends where quotes pair
@@ -157,13 +163,22 @@ final class AnkiTextReader {
     SideBySide read(ImportAnswers answers, Consumer<ImportedNote> notes) {
         char separator = separator();
         List<Csv.Row> all = Csv.rows(body, separator);
-        boolean hasNames = headers.isEmpty() && !all.isEmpty() && CardColumns.areNames(all.getFirst().cells());
-        List<Csv.Row> cards = all.subList(hasNames ? 1 : 0, all.size());
+        int names = IntStream.range(0, headers.isEmpty() ? Math.min(all.size(), HEADER_ROWS) : 0)
+                .filter(i -> CardColumns.areNames(all.get(i).cells()))
+                .findFirst()
+                .orElse(-1);
+        for (Csv.Row title : all.subList(0, Math.max(names, 0))) {
+            notes.accept(ImportedNote.skipped(html(String.join(" ", title.cells())), "it's above the column names"));
+        }
+        List<Csv.Row> cards = all.stream()
+                .skip(names + 1L)
+                .filter(row -> separator != '|' || !String.join("", row.cells()).matches(":?--[-:]*"))
+                .toList();
         List<Csv.Row> rows = headers.isEmpty() && separator == '\t' ? withWholeAnswers(cards) : cards;
         List<Integer> reserved =
                 Stream.of("guid", "notetype", "deck", "tags").map(this::column).toList();
         var columns = new CardColumns(
-                hasNames ? all.getFirst().cells() : List.of(), TableReader.mostCells(rows), reserved, answers);
+                names < 0 ? List.of() : all.get(names).cells(), TableReader.mostCells(rows), reserved, answers);
         readRows(rows, columns, notes);
         return columns.over(rows);
     }

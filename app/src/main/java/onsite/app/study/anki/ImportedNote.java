@@ -13,4 +13,8 @@ record ImportedNote(String guid, int template, String deck, String front, String
     ImportedNote(String guid, int template, String deck, String front, String back) {
         this(guid, template, deck, front, back, "", "");
     }
+
+    static ImportedNote skipped(String text, String fault) {
+        return new ImportedNote("", 0, "", text, "", "", fault);
+    }
 }

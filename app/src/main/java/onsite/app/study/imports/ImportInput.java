@@ -67,10 +67,15 @@ record ImportInput(BufferedInputStream in, String name, boolean isDocument) {
     }
 
     /// The kinds that it may be. If there are several, the first is the one that a script gets. Doesn't consume it.
+    ///
+    /// @throws BadInputException if it's empty
     List<ImportKind> candidates(Supplier<HistoryReader> histories) throws IOException {
         in.mark(SAMPLE_BYTES);
         String start = TextFileDecoder.decode(in.readNBytes(SAMPLE_BYTES));
         in.reset();
+        if (start.isEmpty()) {
+            throw new BadInputException("This file is empty.");
+        }
         if (AnkiImport.recognizes(in, "")) {
             return List.of(CARDS); // a package, or text with a header for cards
         }

@@ -139,13 +139,14 @@ class OneDoorTest {
 
     @Test
     void aCardsColumnsAreReadByTheirNamesOrAsTold() throws IOException {
-        bring("a.csv", "ID,Question,Answer\n7,Why TCP,Order");
+        assertThat(bring("a.csv", "My cards,,\n\nID,Question,Answer\n7,Why TCP,Order").out()).contains("Skipped \"My cards\": it's above the column names");
+        bring("a.md", "| Question | Answer |\n|---|---|\n| Why DNS | Names |");
         bring("b.txt", "Nothing\tWhy UDP", "--as", "cards", "--answer", "column 1=answer", "--answer", "column 2=question");
 
         try (Store store = Store.open(home.resolve("onsite.db"))) {
             assertThat(store.journal().entries(CustomCard.KIND).current())
                     .extracting(card -> card.body().question() + " / " + card.body().answer())
-                    .containsExactlyInAnyOrder("Why TCP / Order", "Why UDP / Nothing");
+                    .containsExactlyInAnyOrder("Why TCP / Order", "Why DNS / Names", "Why UDP / Nothing");
         }
     }
 
