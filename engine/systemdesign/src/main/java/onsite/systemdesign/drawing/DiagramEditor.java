@@ -138,6 +138,18 @@ public final class DiagramEditor {
         return drawn.text();
     }
 
+    /// Adds a call that doesn't exist yet, and doesn't say whether the caller waits.
+    ///
+    /// @param label may be empty
+    public static String addCall(String text, String from, String to, String label) {
+        DiagramEditor drawn = of(text);
+        drawn.call(from, to, false);
+        if (!label.isBlank()) {
+            callsTo(drawn.component(from), to).forEach(call -> put(call, "label", string(label.strip())));
+        }
+        return drawn.text();
+    }
+
     /// Moves the calls from one component to another in front of the call before them.
     public static String earlier(String text, String from, String to) {
         DiagramEditor drawn = of(text);

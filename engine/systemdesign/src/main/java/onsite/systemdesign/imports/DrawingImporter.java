@@ -160,9 +160,7 @@ public final class DrawingImporter {
             text = arrow.addTo(text);
             text = call.label().isEmpty() ? text : arrow.saveIn(text);
         } else {
-            // The editor may assume that nobody waits for a queue, but the drawing doesn't say so.
-            text = DiagramEditor.connect(text, from, to, true);
-            text = call.label().isEmpty() ? text : DiagramEditor.setCall(text, from, to, "label", call.label());
+            text = DiagramEditor.addCall(text, from, to, call.label());
         }
     }
 
