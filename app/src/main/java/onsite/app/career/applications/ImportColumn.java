@@ -21,7 +21,7 @@ public enum ImportColumn implements KebabCaseEnum {
             "stage",
             "(application|current|job|interview)?(stage|status)|list(name)?",
             "outcome|result|decision|response"),
-    STATUS_DATE("Date of the status", "since", "statusdate|stagedate", ""),
+    STATUS_DATE("Date of the status", "since", "(status|stage|response|decision)date", ""),
     LINK(
             "Link",
             "link",

@@ -23,7 +23,7 @@ public record CardImport(AnkiImport cards, String source, Journal journal) imple
             summary.add("Onsite drops colors and fonts, and shows cards in its own style.");
         }
         if (found.added() > found.questions().size()) {
-            summary.add("Here are the first " + found.questions().size() + " questions.");
+            summary.add("The list below has the first " + found.questions().size() + " questions.");
         }
         Optional<String> amount =
                 found.added() == 0 ? Optional.empty() : Optional.of(HumanFormat.count(found.added(), "card"));

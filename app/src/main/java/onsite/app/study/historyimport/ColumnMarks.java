@@ -22,7 +22,7 @@ record ColumnMarks(ProblemIndex index, String header, List<String> cells, boolea
     private static final Pattern ZERO = Pattern.compile("0[0.,:]*\\D*");
 
     private static final Pattern ABOUT_PROBLEM = Pattern.compile("(?i).*\\b(topics?|patterns?|category|tags?|company"
-            + "|companies|language|freq\\w*|acceptance|complexity|source|platform|week|day|related|similar)\\b.*");
+            + "|companies|language|freq\\w*|acceptance|complexity|source|platform|week|day|related|similar|description)\\b.*");
     private static final Pattern FREE_TEXT =
             Pattern.compile("(?i).*\\b(notes?|comments?|remarks?|approach|idea|insight|takeaway)s?\\b.*");
     private static final Pattern DURATION = Pattern.compile("(?i).*\\b(time|mins?|minutes|duration)\\b.*");
@@ -43,22 +43,27 @@ record ColumnMarks(ProblemIndex index, String header, List<String> cells, boolea
         }
         if (cells.isEmpty()
                 || RowDetails.namesFrequency(header)
-                || ABOUT_PROBLEM.matcher(header).matches()
+                || ABOUT_PROBLEM.matcher(words()).matches()
                 || most(this::describesProblem)) {
             return false;
         }
         if (most(AMOUNT.asMatchPredicate())) {
-            boolean isDuration = DURATION.matcher(header).matches();
+            boolean isDuration = DURATION.matcher(words()).matches();
             boolean hasGaps = hasBlanks
                     || cells.stream()
                             .anyMatch(AMOUNT.asMatchPredicate().negate().or(ZERO.asMatchPredicate()));
             return hasGaps || (!isDuration && hasFewKinds());
         }
-        if (FREE_TEXT.matcher(header).matches()) {
+        if (FREE_TEXT.matcher(words()).matches()) {
             return repeatsFewKinds();
         }
         boolean areDatesOrLinks = HistoryColumn.DATE.holdsMost(cells) || HistoryColumn.LINK.holdsMost(cells);
         return hasBlanks || (!areDatesOrLinks && (hasFewKinds() || repeatsFewKinds()));
+    }
+
+    /// The header, also if it's written as `time_taken` or `TimeTaken`, or has several lines.
+    private String words() {
+        return header.replaceAll("[_\\s]|(?<=[a-z])(?=[A-Z])", " ");
     }
 
     private boolean describesProblem(String cell) {

@@ -8,7 +8,7 @@ import onsite.exercise.KebabCaseEnum;
 
 /// What a column in a table of problems holds.
 enum HistoryColumn implements KebabCaseEnum {
-    NUMBER("Number", "(leetcode|lc|problem|question|frontend)*(#|number|num|no|nr|id)|lc"),
+    NUMBER("Number", "(leetcode|lc|problem|question|q|frontend)*(#|number|num|no|nr|id)|lc"),
     TITLE("Title", "(leetcode|lc)?(problem|question)s?(name|title)?|title|name|(title)?slug"),
     LINK("Link", "(leetcode|lc|problem|question)*(link|url)"),
     DATE("Date solved", "(last|first)?(date|solved|completed|completion|done|submitted|submission)+(on|at)?|when"),

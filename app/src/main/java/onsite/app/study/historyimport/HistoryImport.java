@@ -116,7 +116,7 @@ public final class HistoryImport implements PendingImport {
                 summary,
                 items,
                 history.losses(),
-                new HistoryRows(index, history, Set.copyOf(fresh), Set.copyOf(declined)).sideBySide());
+                new HistoryRows(index, history, Set.copyOf(fresh), Set.copyOf(declined), openQuestions > 0).sideBySide());
     }
 
     /// How many problems it would add.

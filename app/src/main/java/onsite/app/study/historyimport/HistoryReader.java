@@ -36,6 +36,7 @@ public final class HistoryReader {
     public static final SizeLimit LIST_SIZE = new SizeLimit(20, "a list of problems", "Import it in parts.");
 
     private static final int NAMING_CELLS = 6;
+    private static final int EASY_TO_CHECK = 10;
 
     /// Dates without a year, which [ListWords#DATE] doesn't find.
     private static final Pattern SHORT_DATE = Pattern.compile(
@@ -68,6 +69,17 @@ public final class HistoryReader {
         CERTAIN,
         /// It's a table of job applications.
         APPLICATIONS
+    }
+
+    /// The reason why somebody keeps a list of problems.
+    public enum Purpose {
+        SOLVED,
+        /// It marks some as unsolved, or is a company's list without marks.
+        TO_DO,
+        /// It's long, and has neither marks nor dates.
+        UNCLEAR,
+        /// Hardly any of its lines name a problem.
+        NONE
     }
 
     public HistoryReader(LoadedContent content, Predicate<Language> installed, ZonedDateTime now) {
@@ -105,13 +117,28 @@ public final class HistoryReader {
         return 4 * problems >= lines.size() ? Resemblance.POSSIBLE : Resemblance.NONE;
     }
 
-    /// Whether it has problems that are still to do: it marks some as unsolved, or is a company's list without marks.
-    public boolean hasProblemsToDo(String text) {
+    /// Reads the start of a text as a history, to tell whether it is one.
+    public Purpose purpose(String text) {
         var answers = new ImportAnswers(Map.of());
         var findings = new Findings(false);
         ProblemListReader.readBlocks(index, text.lines().toList(), answers, findings);
-        return findings.skips().stream().anyMatch(skip -> skip.cause().equals(Findings.UNSOLVED))
-                || (new ProblemTableReader(index, text).hasFrequencies() && !new StatusQuestions(answers).foundMarks());
+        if (findings.skips().stream().anyMatch(skip -> skip.cause().equals(Findings.UNSOLVED))) {
+            return Purpose.TO_DO;
+        }
+        if (new StatusQuestions(answers).foundMarks() && !findings.columns().isEmpty()) {
+            return Purpose.SOLVED;
+        }
+        if (new ProblemTableReader(index, text).hasFrequencies()) {
+            return Purpose.TO_DO;
+        }
+        List<Solve> solves = match(findings, answers).solves();
+        boolean hasOurs = solves.stream().anyMatch(solve -> solve.problem().isOurs());
+        if (!hasOurs && findings.skips().size() > 2 * solves.size() + 2) {
+            return Purpose.NONE;
+        }
+        boolean saysSolved = new StatusQuestions(answers).foundSolved()
+                || solves.stream().anyMatch(solve -> solve.day().isPresent());
+        return saysSolved || findings.mentions.size() <= EASY_TO_CHECK ? Purpose.SOLVED : Purpose.UNCLEAR;
     }
 
     ProblemIndex index() {

@@ -19,7 +19,8 @@ import onsite.app.study.importpreview.SideBySide.Toggle;
 ///
 /// @param fresh the solves that the import adds
 /// @param declined those that the user unchecked
-record HistoryRows(ProblemIndex index, History history, Set<Solve> fresh, Set<Solve> declined) {
+/// @param isWaiting whether a question is open
+record HistoryRows(ProblemIndex index, History history, Set<Solve> fresh, Set<Solve> declined, boolean isWaiting) {
     private static final String WAITING = "Waiting for your answer";
 
     SideBySide sideBySide() {
@@ -42,7 +43,7 @@ record HistoryRows(ProblemIndex index, History history, Set<Solve> fresh, Set<So
             List<Match> here = matches.getOrDefault(place, List.of());
             if (here.isEmpty()) {
                 String key = lines.contains(place) ? place : "";
-                rows.add(new Row(cells, key, "", causes.getOrDefault(place, "Left out"), Optional.empty()));
+                rows.add(new Row(cells, key, "", causes.getOrDefault(place, isWaiting ? WAITING : "Left out"), Optional.empty()));
             }
             for (Match match : here) {
                 rows.add(match.solve()

@@ -5,8 +5,8 @@ import java.util.regex.Pattern;
 
 /// What shows that a table lists job applications, whose numbers, titles and statuses look like a history's.
 record JobApplicationSigns(boolean hasCompanies, boolean hasRoles, boolean hasOutcomes) {
-    private static final Pattern COMPANY = Pattern.compile("(?i)(company|employer|organi[sz]ation)( ?name)?");
-    private static final Pattern ROLE = Pattern.compile("(?i)(job )?role|job( title)?");
+    private static final Pattern COMPANY = Pattern.compile("(?i)(company|employer|organi[sz]ation)([ _]?name)?");
+    private static final Pattern ROLE = Pattern.compile("(?i)(job[ _]?)?role|job([ _]?title)?");
     private static final Pattern JOB_TITLE =
             Pattern.compile("(?i)(\\S+ ){0,3}(engineer|developer|scientist|analyst|intern|sre|swe|sde)( \\S+){0,2}");
     private static final Pattern OUTCOME =

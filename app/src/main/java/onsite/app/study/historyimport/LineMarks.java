@@ -14,8 +14,8 @@ import java.util.stream.Collectors;
 final class LineMarks {
     private static final int LENGTH_MAX = 500;
 
-    /// Not units, such as ℃ and ㎡, and not the lines of a table.
-    private static final Pattern SYMBOL = Pattern.compile("\\[[ xX]?]|~~|[\\p{So}√×&&[^°®©℀-⅏㌀-㏿─-╿]]");
+    /// Not units, such as ℃ and ㎡, a product, such as N × 3, or the lines of a table.
+    private static final Pattern SYMBOL = Pattern.compile("\\[[ xX]?]|~~|(?<!\\w ?)×|×(?! ?\\w)|[\\p{So}√&&[^°®©℀-⅏㌀-㏿─-╿]]");
 
     /// A few words after punctuation, or else the last word.
     private static final List<Pattern> ENDINGS = List.of(
@@ -99,6 +99,6 @@ final class LineMarks {
     private static boolean endsNumberedTitle(String text, Marked ending) {
         boolean isSetOff = !text.equals(ending.rest() + " " + ending.mark());
         return ending.rest().matches("[-*• ]*#?\\d{1,4}[.,]? ?\\p{L}.*")
-                && (isSetOff || ListWords.isMark(ending.mark()));
+                && (isSetOff || ListWords.isStatus(ending.mark()));
     }
 }

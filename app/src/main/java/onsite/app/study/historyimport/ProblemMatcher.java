@@ -22,6 +22,9 @@ final class ProblemMatcher {
     /// leetcode-export and leetcode-sync write internal ids, which differ above this: 704 is `0792-binary-search`.
     private static final int SAME_ID_MAX = 690;
 
+    /// So many numbers that fit their titles show that a list uses LeetCode's.
+    private static final int AGREEING_MIN = 5;
+
     private static final int CANDIDATES_MAX = 4;
     private static final Pattern LINK_TEXT = Pattern.compile("\\[([^\\[\\]]++)]\\([^()]*/problems/");
     private static final String TOO_MANY = "the list has too many titles that Onsite doesn't know; import it in parts";
@@ -233,7 +236,9 @@ final class ProblemMatcher {
     /// Whether anything besides the number points to this problem. In a list, a number alone is enough.
     private boolean confirms(Mention mention, Entry entry) {
         ProblemName name = mention.name();
+        boolean othersAgree = mention.file().isEmpty() && agreeing >= AGREEING_MIN && disagreeing == 0;
         return entry.resembles(name)
+                || (othersAgree && nearest(name, Closeness.NEAR).contains(entry))
                 || entry.splitTitles().stream().anyMatch(name.split()::beginsWith)
                 || entry.isSolvedBy(identifiers(mention))
                 || (mention.origin() == Origin.LABELED

@@ -85,7 +85,7 @@ final class ProblemTableReader {
         int numbers = evident.indexOf(HistoryColumn.NUMBER);
         hasOnlyPositions = numbers >= 0
                 && hasVagueNumbers(numbers)
-                && evident.contains(HistoryColumn.TITLE)
+                && (evident.contains(HistoryColumn.TITLE) || evident.contains(HistoryColumn.LINK))
                 && countsRows(cells(numbers));
     }
 
@@ -101,6 +101,9 @@ final class ProblemTableReader {
                     || byCells == HistoryColumn.DATE
                     || (byCells == HistoryColumn.NUMBER && position == 0);
             return isEvident ? byCells : column;
+        }
+        if (column == HistoryColumn.NUMBER && 2 * Set.copyOf(marks.cells()).size() + 6 < marks.cells().size() && marks.cells().stream().allMatch(cell -> cell.length() == 1)) {
+            return HistoryColumn.IGNORE; // a rating
         }
         boolean areOnesAndZeros = column == HistoryColumn.NUMBER
                 && entries.size() > 1
@@ -197,6 +200,11 @@ final class ProblemTableReader {
     /// A column of related problems doesn't replace one whose header says that it has the titles.
     private void findTitles() {
         if (!header.isEmpty() && evident.contains(HistoryColumn.TITLE)) {
+            return;
+        }
+        int links = evident.indexOf(HistoryColumn.LINK);
+        if (links >= 0 && !header.isEmpty() && HistoryColumn.TITLE.isNamed(header.get(links)) && !cells(links).stream().allMatch(ProblemTableReader::hasLink)) {
+            evident.set(links, HistoryColumn.TITLE); // some of its titles have a link
             return;
         }
         int best = -1;
@@ -374,7 +382,7 @@ final class ProblemTableReader {
     }
 
     /// Marks under an unknown header may mean solved, or something else, such as "Premium". That needs no question if
-    /// another column already says which problems aren't solved.
+    /// another column already says which problems aren't solved. Beside a status, only a yes or no can contradict it.
     private boolean mayBeStatus(int position) {
         boolean isUnused = switch (used(position)) {
             case IGNORE -> true;
@@ -382,7 +390,8 @@ final class ProblemTableReader {
             case TITLE -> mayBeMarksInsteadOfTitles(position);
             case NUMBER, LINK, DATE, STATUS -> false;
         };
-        return isUnused && !namesUnsolved() && marks(position).mayBeStatus();
+        boolean isSettled = namesUnsolved() || (evident.contains(HistoryColumn.STATUS) && !marks(position).areKnownMarks());
+        return isUnused && !isSettled && marks(position).mayBeStatus();
     }
 
     /// Without a header, any text passes for titles, but those don't repeat, and a link doesn't need one.
@@ -469,10 +478,10 @@ final class ProblemTableReader {
         String title = value.apply(HistoryColumn.TITLE);
         String number = number(value);
         String difficulty = value.apply(HistoryColumn.DIFFICULTY);
-        List<Mention> links =
-                Mention.links(row.line(), difficulty + " " + value.apply(HistoryColumn.LINK) + " " + title, date);
+        String linked = hasLink(value.apply(HistoryColumn.LINK)) ? value.apply(HistoryColumn.LINK) : title;
+        List<Mention> links = Mention.links(row.line(), difficulty + " " + linked, date);
         if (!links.isEmpty()) {
-            return List.of(links.getFirst());
+            return links.stream().distinct().toList();
         }
         Optional<Named> named = parser.parse(HumanFormat.oneLine(title));
         boolean hasOwnNumber = named.filter(Named::isLabeled).isPresent() || title.matches("\\d+\\. .*");

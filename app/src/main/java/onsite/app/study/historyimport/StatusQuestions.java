@@ -36,8 +36,11 @@ record StatusQuestions(ImportAnswers answers) {
 
     /// Whether the input has a mark that means solved, or one that might.
     boolean foundMarks() {
-        return !answers.open().isEmpty()
-                || answers.questions().stream()
+        return !answers.open().isEmpty() || foundSolved();
+    }
+
+    boolean foundSolved() {
+        return answers.questions().stream()
                         .filter(question -> question.key().startsWith(STATUS))
                         .anyMatch(question -> question.chosen().equals(Optional.of(SOLVED)));
     }

@@ -130,6 +130,6 @@ record DrawingImport(ImportPreview preview, String design) {
 
     private static String note(BoxReading reading) {
         String calls = reading.callees().isEmpty() ? "" : "Calls " + HumanFormat.list(reading.callees(), "and") + ".";
-        return ((reading.isGuess() ? "Is that right? It's a guess. " : "") + calls).strip();
+        return ((reading.isGuess() ? "This is a guess. " : "") + calls).strip();
     }
 }

@@ -19,6 +19,7 @@ import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import onsite.app.platform.files.Documents;
 import onsite.app.platform.files.FileText;
 import onsite.app.platform.files.Spreadsheets;
@@ -37,10 +38,11 @@ import onsite.systemdesign.imports.DrawingReader;
 record ImportInput(BufferedInputStream in, String name, boolean isDocument) {
     private static final int SAMPLE_BYTES = 1 << 16;
     private static final Pattern COMPANY_COLUMN =
-            Pattern.compile("(?im)(^|[\\t,;|]) *\"?(company( ?name)?|employer)\"? *([\\t,;|]|$)");
+            Pattern.compile("(?im)(^|[\\t,;|]) *\"?(company([ _]?name)?|employer)\"? *([\\t,;|]|$)");
     private static final Pattern RESUME_SECTION =
             Pattern.compile("(?im)^[^\\w\\n]*+(?:\\w++ ){0,2}?(experience|employment|education|skills|projects)[^\\w\\r\\n]*+$");
     private static final Pattern EXAMPLE = Pattern.compile("(?im)^[^\\w\\n]*+(example|input|output|constraints)s?\\b");
+    private static final Pattern TAG = Pattern.compile("</?\\w[^<>]{0,200}+>");
     private static final Pattern ASKS_AND_ANSWERS = Pattern.compile("\\?\"? *[,;|] *\\S");
     private static final int SENTENCE_WORDS_MIN = 6;
 
@@ -90,15 +92,21 @@ record ImportInput(BufferedInputStream in, String name, boolean isDocument) {
         }
         HistoryReader reader = histories.get();
         Resemblance resemblance = reader.resemblance(start);
-        if (resemblance == Resemblance.NONE || resemblance == Resemblance.POSSIBLE) {
-            List<ImportKind> prose = kindsOfProse(start, resemblance == Resemblance.NONE && !hasTabs);
-            if (!prose.isEmpty()) {
-                return prose;
-            }
+        List<ImportKind> prose = kindsOfProse(start, resemblance == Resemblance.NONE && !hasTabs);
+        if (!prose.isEmpty()) {
+            return prose;
         }
-        return kindsOfTable(start, resemblance, hasTabs).stream()
-                .map(kind -> kind == HISTORY && reader.hasProblemsToDo(start) ? LIST : kind)
-                .toList();
+        List<ImportKind> kinds = kindsOfTable(start, resemblance, hasTabs);
+        if (!kinds.contains(HISTORY)) {
+            return kinds;
+        }
+        List<ImportKind> problems = switch (reader.purpose(start)) {
+            case SOLVED -> List.of(HISTORY);
+            case TO_DO -> List.of(LIST);
+            case UNCLEAR -> List.of(HISTORY, LIST);
+            case NONE -> List.of(HISTORY, QUESTION);
+        };
+        return kinds.stream().flatMap(kind -> kind == HISTORY ? problems.stream() : Stream.of(kind)).toList();
     }
 
     /// Empty if it looks like a table or a list.
@@ -108,7 +116,7 @@ record ImportInput(BufferedInputStream in, String name, boolean isDocument) {
         if (headings(RESUME_SECTION, start) > 1) {
             return List.of(RESUME);
         }
-        if (headings(EXAMPLE, start) > 1) {
+        if (headings(EXAMPLE, TAG.matcher(start).replaceAll("")) > 1) {
             return List.of(QUESTION);
         }
         if (!isNothingElse) {

@@ -22,7 +22,7 @@ public record PartType(ComponentKind kind, Optional<Product> product) {
                     ComponentKind.WORKER,
                     "worker|consumer|processor|transcoder|encoder|indexer|crawler|fetcher|relay|aggregator|sender|fan ?out|cdc"),
             new Term(ComponentKind.QUEUE, "queue|mq|dlq|topic|stream|broker|bus|pub ?sub|event log"),
-            new Term(ComponentKind.CACHE, "cache( server)?"),
+            new Term(ComponentKind.CACHE, "cache( server| db| database| store)?"),
             new Term(ComponentKind.MEMORY, "(local|in process) cache"),
             new Term(ComponentKind.CDN, "cdn|edge cache"),
             new Term(
