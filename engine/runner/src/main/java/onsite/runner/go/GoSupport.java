@@ -110,10 +110,11 @@ final class GoSupport implements Installation {
             }
         }
         var files = new TreeMap<>(submission.files());
+        GoPackageIndex standard = go.index();
         files.replaceAll((_, source) -> GoMainPackageRewriter.withValidName(source));
+        files.replaceAll((_, source) -> GoNodeImports.withoutOwnPackages(source, standard));
         var declared = new GoDeclarationParser(String.join("\n", files.values()));
         String packageName = declared.packageName().orElse("solution");
-        GoPackageIndex standard = go.index();
         files.replaceAll((name, source) -> name.endsWith(".go")
                 ? GoMainPackageRewriter.of(GoImportFixer.completed(source, declared, standard), packageName)
                 : source);
