@@ -11,6 +11,7 @@ import onsite.exercise.Judgement.Failure;
 import onsite.exercise.Judgement.FollowUp;
 import onsite.exercise.Language;
 import onsite.exercise.Problem;
+import onsite.exercise.Signature;
 import onsite.exercise.Verdict;
 import onsite.judge.explain.ExtraMemoryMeter;
 import onsite.judge.source.BannedCodeScanner;
@@ -36,7 +37,7 @@ record BannedTechniqueCheck(ReferenceSolutionRunner solutions, ExtraMemoryMeter 
                 || judged.problem().limits().bans().isEmpty()) {
             return;
         }
-        var code = new BannedCodeScanner(judged.submission(), judged.problem().signature());
+        var code = scanner(judged);
         for (BannedTechnique ban : EnumSet.copyOf(judged.problem().limits().bans())) {
             Optional<BannedCodeScanner.Use> use = code.find(ban);
             if (use.isEmpty()) {
@@ -57,20 +58,23 @@ record BannedTechniqueCheck(ReferenceSolutionRunner solutions, ExtraMemoryMeter 
         }
     }
 
+    /// Reads only the version that ran.
+    private static BannedCodeScanner scanner(VerdictExplainer.JudgedRun judged) {
+        Signature signature = judged.problem().signature();
+        return new BannedCodeScanner(SolutionVersions.latest(judged.submission(), signature), signature);
+    }
+
     /// Whether the code allocates something growable, although the problem allows only O(1) space.
     static boolean mayUseBannedMemory(VerdictExplainer.JudgedRun judged) {
         return judged.problem().limits().bans().contains(BannedTechnique.EXTRA_MEMORY)
-                && new BannedCodeScanner(judged.submission(), judged.problem().signature())
-                        .find(BannedTechnique.EXTRA_MEMORY)
-                        .isPresent();
+                && scanner(judged).find(BannedTechnique.EXTRA_MEMORY).isPresent();
     }
 
     /// The first of the follow-up bans that accepted code breaks.
     Optional<FollowUp> followUp(VerdictExplainer.JudgedRun judged)
             throws IOException, InterruptedException, BrokenPackageException {
         for (BannedTechnique ban : new TreeSet<>(judged.problem().limits().followUpBans())) {
-            Optional<BannedCodeScanner.Use> use =
-                    new BannedCodeScanner(judged.submission(), judged.problem().signature()).find(ban);
+            Optional<BannedCodeScanner.Use> use = scanner(judged).find(ban);
             if (use.isPresent()
                     && (ban != BannedTechnique.EXTRA_MEMORY
                             || excess(judged, judged.cases()).isPresent())) {

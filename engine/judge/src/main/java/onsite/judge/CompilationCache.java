@@ -58,8 +58,9 @@ final class CompilationCache implements AutoCloseable {
 
     /// The code that's compiled for a submission, which may have been written for another site.
     static Submission adapted(Problem problem, Submission submission) throws IOException {
+        Submission latest = SolutionVersions.latest(submission, problem.signature());
         Submission adapted =
-                GridCharLiteralRewriter.replaced(SignatureAdapters.adapted(problem, submission), problem.signature());
+                GridCharLiteralRewriter.replaced(SignatureAdapters.adapted(problem, latest), problem.signature());
         return DriverCode.of(problem, adapted).withDriver();
     }
 

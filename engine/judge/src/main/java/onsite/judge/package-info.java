@@ -7,7 +7,8 @@
 /// forbids. All of that covers the problem's standard version; [FollowUpQuestionFinder] tries accepted code on what
 /// goes beyond it. Only then does `onsite.judge.explain` look for an explanation, which never changes the verdict: the
 /// smallest failing input, and how time and memory grow. The `app` module formats that as a sentence.
-/// [MistakeMatcher] finds the known mistakes that a submission behaves like.
+/// [MistakeMatcher] finds the known mistakes that a submission behaves like. [SolutionVersions] decides which of
+/// several solutions in one file is judged.
 ///
 /// [ProblemWarmup] generates tests and measures time limits as soon as somebody opens a problem.
 /// [onsite.runner.ProgramRunner] schedules the submissions.
