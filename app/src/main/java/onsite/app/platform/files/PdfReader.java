@@ -43,7 +43,11 @@ final class PdfReader extends PDFTextStripper {
     private final List<Word> words = new ArrayList<>();
     private int characters;
 
-    private PdfReader() {}
+    /// TeX writes no spaces, and squeezes the gaps of a full line.
+    private PdfReader() {
+        setSpacingTolerance(0.3f);
+        setAverageCharTolerance(0.2f);
+    }
 
     static FileText read(byte[] file) throws IOException {
         useBundledFont();

@@ -22,7 +22,8 @@ record ColumnMarks(ProblemIndex index, String header, List<String> cells, boolea
     private static final Pattern ZERO = Pattern.compile("0[0.,:]*\\D*");
 
     private static final Pattern ABOUT_PROBLEM = Pattern.compile("(?i).*\\b(topics?|patterns?|category|tags?|company"
-            + "|companies|language|freq\\w*|acceptance|complexity|source|platform|week|day|related|similar|description)\\b.*");
+            + "|companies|language|freq\\w*|acceptance|source|platform|week|day|related|similar|description)\\b.*");
+    private static final Pattern ABOUT_SOLUTION = Pattern.compile("(?i).*\\b(complexity|hints?)\\b.*");
     private static final Pattern FREE_TEXT =
             Pattern.compile("(?i).*\\b(notes?|comments?|remarks?|approach|idea|insight|takeaway)s?\\b.*");
     private static final Pattern DURATION = Pattern.compile("(?i).*\\b(time|mins?|minutes|duration)\\b.*");
@@ -38,6 +39,9 @@ record ColumnMarks(ProblemIndex index, String header, List<String> cells, boolea
     }
 
     boolean mayBeStatus() {
+        if (ABOUT_SOLUTION.matcher(words()).matches()) {
+            return false; // O(1) and O(n) look like yes and no
+        }
         if (areKnownMarks() || most(cell -> cell.codePoints().noneMatch(Character::isLetterOrDigit))) {
             return true;
         }

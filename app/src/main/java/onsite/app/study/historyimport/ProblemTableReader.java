@@ -382,7 +382,7 @@ final class ProblemTableReader {
     }
 
     /// Marks under an unknown header may mean solved, or something else, such as "Premium". That needs no question if
-    /// another column already says which problems aren't solved. Beside a status, only a yes or no can contradict it.
+    /// another column already says which problems aren't solved.
     private boolean mayBeStatus(int position) {
         boolean isUnused = switch (used(position)) {
             case IGNORE -> true;
@@ -390,8 +390,7 @@ final class ProblemTableReader {
             case TITLE -> mayBeMarksInsteadOfTitles(position);
             case NUMBER, LINK, DATE, STATUS -> false;
         };
-        boolean isSettled = namesUnsolved() || (evident.contains(HistoryColumn.STATUS) && !marks(position).areKnownMarks());
-        return isUnused && !isSettled && marks(position).mayBeStatus();
+        return isUnused && !namesUnsolved() && marks(position).mayBeStatus();
     }
 
     /// Without a header, any text passes for titles, but those don't repeat, and a link doesn't need one.

@@ -56,6 +56,12 @@ class ResumeLinesTest {
     }
 
     @Test
+    void datesAndLabelsAreNoClaims() {
+        assertThat(ResumeLines.of("Nov 2022 - Present\nLanguages and tools:\n• Mentored 3 interns."))
+                .containsExactly("Mentored 3 interns.");
+    }
+
+    @Test
     void everyLineOfAnyTextCanBeStored() {
         var random = new Random(1);
         List<String> parts =

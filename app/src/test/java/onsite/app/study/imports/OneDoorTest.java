@@ -70,6 +70,10 @@ class OneDoorTest {
         a.txt | Your Name¶Work Experience¶- Cut the build time in half¶EDUCATION¶College | [RESUME]
         -     | Return the sum of nums.¶Input: nums = [1, 2]¶Output: 3                   | [QUESTION]
         -     | Tell me about a time you missed a deadline.                              | [QUESTION]
+        -     | <p><b>Input:</b> nums = [1]</p>¶<p><b>Output:</b> 1</p>                  | [QUESTION]
+        -     | Rota¶=====¶Given the shifts¶work out who¶is free¶like so¶and so on       | [HISTORY, QUESTION]
+        -     | 1-12                                                                     | [HISTORY, LIST]
+        a.csv | company_name,job_title,status¶Acme,Cook,planned                          | [APPLICATIONS]
         a.csv | What does TCP guarantee?,Order¶What does UDP guarantee?,Nothing          | [CARDS]
         a.csv | ID,Topic,Question,Answer¶1,Networks,Why TCP,Order                        | [CARDS]
         """)
@@ -135,6 +139,18 @@ class OneDoorTest {
                 .doesNotContain("Left out");
         assertThat(bring("a.txt", text, "--answer", "line 1=no such title").out())
                 .contains("Two Sum (line 1)", "These answers don't fit any question:");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        Day,Practice¶1,leetcode.com/problems/two-sum leetcode.com/problems/3sum¶2,leetcode.com/problems/subsets¶3,Review | 3
+        Problem,Category¶Two Sum: leetcode.com/problems/two-sum,Subsets¶3Sum: leetcode.com/problems/3sum,Subsets¶Single Number,Subsets | 3
+        Problem,Time Complexity,Hints Used¶Two Sum,n,Yes¶3Sum,n,No¶Single Number,1,No                                    | 3
+        Qno,Name¶1,Two Sum¶15,¶136,Single Number                                                                         | 3
+        Name,Date¶1411. Ways to Paint N × 3 Grid,2026-01-02¶2654. Make All Elements Equal to 1,2026-01-02¶Two Sum,2026-01-02 | 3
+        """)
+    void aTrackerIsReadWithoutNeedlessQuestions(String text, int problems) throws IOException {
+        assertThat(bring("a.csv", text.replace('¶', '\n')).out()).contains("Found " + problems + " problems.");
     }
 
     @Test
