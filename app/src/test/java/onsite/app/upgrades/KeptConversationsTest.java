@@ -106,7 +106,11 @@ class KeptConversationsTest {
                 for (var file : records.entrySet()) {
                     for (var page : file.getValue().required(moment.getKey()).properties()) {
                         if (!pages.containsKey(page.getKey())) {
-                            pages.put(page.getKey(), KeptFactsTest.page(api, page.getKey()));
+                            String address = page.getKey().startsWith(KeptFactsTest.INTERVIEWER)
+                                    ? KeptFactsTest.roundsOf(api, recorded, page.getKey())
+                                            .getFirst()
+                                    : page.getKey();
+                            pages.put(page.getKey(), KeptFactsTest.page(api, address));
                         }
                         // A round that runs out after the upgrade is measured by today's rules.
                         boolean isNewResult = file.getKey().equals("points.json")

@@ -69,6 +69,9 @@ class KeptFactsTest {
     /// The form of a drill's unfinished conversation offered these as causes. Nobody had chosen them.
     private static final Set<String> OFFERED_CAUSES = Set.of("Payments", "Set up the Christmas page");
 
+    /// A loop had a page for its interviewer. Now the loop's own page and its rounds have to show what that did.
+    static final String INTERVIEWER = "/interviewer/";
+
     private static final Pattern VOTE = Pattern.compile("<h\\d id=\"(?:score|state)\"[^>]*>([^<]*)");
     private static final Pattern NEXT_PAGE = Pattern.compile("rel=\"next\" href=\"([^\"#]*[?;]page=[^\"#]*)");
     private static final TimeZone ZONE = TimeZone.getDefault();
@@ -145,7 +148,9 @@ class KeptFactsTest {
             for (String line : recorded.text("pages.txt").split("\n")) {
                 if (line.startsWith("/")) {
                     address = MOVED.getOrDefault(line, line);
-                    page = textOfAllPages(api, address);
+                    page = line.startsWith(INTERVIEWER)
+                            ? textOfLoop(api, recorded, line)
+                            : textOfAllPages(api, address);
                     for (String behind : BEHIND_TILES.getOrDefault(address, List.of())) {
                         page += textOfAllPages(api, behind);
                     }
@@ -284,6 +289,31 @@ class KeptFactsTest {
                         """)) {
             return same.getInt(1);
         }
+    }
+
+    private static String textOfLoop(ApiClient api, RecordedVersion recorded, String interviewer) throws Exception {
+        var text = new StringBuilder(textOfAllPages(api, loopOf(recorded, interviewer)));
+        for (String round : roundsOf(api, recorded, interviewer)) {
+            text.append(textOfAllPages(api, round));
+        }
+        return text.toString();
+    }
+
+    /// The record has a loop's page right before its interviewer's.
+    private static String loopOf(RecordedVersion recorded, String interviewer) throws IOException {
+        return recorded.text("pages.txt")
+                .lines()
+                .takeWhile(line -> !line.equals(interviewer))
+                .filter(line -> line.startsWith("/mocks/"))
+                .toList()
+                .getLast();
+    }
+
+    /// The addresses of the rounds that have started in an interviewer's loop.
+    static List<String> roundsOf(ApiClient api, RecordedVersion recorded, String interviewer) throws Exception {
+        return Jsoup.parse(page(api, loopOf(recorded, interviewer)))
+                .select("a[href^=/interview/session/]")
+                .eachAttr("href");
     }
 
     /// Follows a long list's Next links.

@@ -136,8 +136,7 @@ class RecordedPracticeTest {
     }
 
     /// Without the rubric, the table of points, the friend's note and link, and the state of a round that waited for a
-    /// guess. A
-    /// loop now has each round's vote without its total.
+    /// guess. A loop now has each round's vote without its total.
     private static List<String> kept(List<String> lines) {
         List<String> kept = new ArrayList<>(
                 lines.stream().takeWhile(line -> !line.equals("Rubric")).toList());
@@ -152,6 +151,10 @@ class RecordedPracticeTest {
 
         kept.removeIf(line -> line.matches("Ended|Your interviewer: .*|Onsite can't grade your words by itself.*"));
         kept.replaceAll(line -> line.replace("18 of 20: Yes", "Yes").replace("9 of 20: No", "No, for the code alone"));
+        int incident = kept.indexOf("Incident");
+        if (incident >= 0) {
+            kept.set(incident + 1, "20–35 min"); // a live drill takes longer than the conversation did
+        }
         return kept;
     }
 

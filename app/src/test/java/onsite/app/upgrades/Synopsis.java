@@ -18,7 +18,9 @@ record Synopsis(Set<String> options, Set<String> required, int argumentsMin, int
         int min = 0;
         int max = 0;
         int optional = 0;
-        for (String word : text.replaceAll("([\\[\\]()])", " $1 ").strip().split("\\s+")) {
+        String withoutLists = text.replaceAll("\\[,\\s*\\w+\\.{3}]", ""); // as in --only=N[,N...]
+        for (String word :
+                withoutLists.replaceAll("([\\[\\]()])", " $1 ").strip().split("\\s+")) {
             switch (word) {
                 case "[" -> optional++;
                 case "]" -> optional--;

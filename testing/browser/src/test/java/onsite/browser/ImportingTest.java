@@ -35,7 +35,8 @@ final class ImportingTest {
             page.keyboard().press("Enter");
             assertThat(page.getByLabel("The problem in line 2")).hasValue("70. Climbing Stairs");
             visit.button("Import a list and 2 solved problems").click();
-            visit.button("Undo the import of a list and 2 solved problems from pasted text").click();
+            visit.button("Undo the import of a list and 2 solved problems from pasted text")
+                    .click();
 
             assertThat(outcome).containsText("Undid the import of a list and 2 solved problems.");
         }
@@ -69,7 +70,8 @@ final class ImportingTest {
             visit.seeNoBarrier("the boxes of a drawing");
 
             page.getByLabel("What is the box Ledger?").selectOption("database");
-            assertThat(page.locator("#reading tr:has-text('Ledger') small").last()).isEmpty();
+            assertThat(page.locator("#reading tr:has-text('Ledger') small").last())
+                    .isEmpty();
             visit.button("Open it in the simulator").click();
 
             assertThat(page.locator("#drawing")).hasValue(Pattern.compile("Ledger:\\s+kind: database"));
@@ -81,7 +83,8 @@ final class ImportingTest {
     void aResumeAndAQuestionGoOnToTheirOwnPages(Stage stage) {
         try (Visit visit = stage.visit()) {
             Page page = visit.open("/import").page();
-            page.getByLabel("Or paste").fill("Experience\n- Cut the build time in half by caching the test results\nEducation");
+            page.getByLabel("Or paste")
+                    .fill("Experience\n- Cut the build time in half by caching the test results\nEducation");
             visit.button("Preview").click();
             visit.button("Pick lines to be asked about").click();
             assertThat(page.locator("h1")).containsText("résumé");

@@ -49,12 +49,16 @@ final class ResumeLines {
                 bullet = isBullet(line) ? i : -1;
             }
         }
-        return lines.stream().filter(line -> isClaim(line) && !isLabel(line)).distinct().toList();
+        return lines.stream()
+                .filter(line -> isClaim(line) && !isLabel(line))
+                .distinct()
+                .toList();
     }
 
     /// Such as `Nov 2022 - Present` or `Languages and tools:`.
     private static boolean isLabel(String line) {
-        return line.endsWith(":") || HEADING.matcher(line).replaceAll("").strip().split(" +", -1).length < WORDS_MIN;
+        return line.endsWith(":")
+                || HEADING.matcher(line).replaceAll("").strip().split(" +", -1).length < WORDS_MIN;
     }
 
     /// Whether a line belongs to the bullet above it.

@@ -33,7 +33,10 @@ public final class Documents {
         in.reset();
         return switch (Signature.of(start)) {
             case PDF -> true;
-            case ZIP -> WORD_ENTRY.matcher(new String(start, StandardCharsets.ISO_8859_1)).find();
+            case ZIP ->
+                WORD_ENTRY
+                        .matcher(new String(start, StandardCharsets.ISO_8859_1))
+                        .find();
             case COMPOUND, OTHER -> false;
         };
     }

@@ -30,7 +30,10 @@ final class CardColumns {
     /// @param reserved the positions that Anki's header gives to the deck, the tags and the like
     CardColumns(List<String> names, int width, List<Integer> reserved, ImportAnswers answers) {
         int question = names.isEmpty()
-                ? IntStream.iterate(0, i -> i + 1).filter(i -> !reserved.contains(i)).findFirst().orElseThrow()
+                ? IntStream.iterate(0, i -> i + 1)
+                        .filter(i -> !reserved.contains(i))
+                        .findFirst()
+                        .orElseThrow()
                 : indexOf(QUESTION_NAME, names);
         int firstAnswer = indexOf(ANSWER_NAME, names);
         for (int i = 0; i < width; i++) {

@@ -38,7 +38,8 @@ public final class CardsImportCommand implements Callable<Integer> {
         try (var source = Files.newInputStream(file);
                 var in = InputFile.withTableAsText(source, file, sheet, context.err());
                 Store store = context.openStore()) {
-            var cards = AnkiImport.read(in, file.toString(), Decks.read(context.content()), new ImportAnswers(Map.of()));
+            var cards =
+                    AnkiImport.read(in, file.toString(), Decks.read(context.content()), new ImportAnswers(Map.of()));
             new CardImport(cards, file.toString(), store.journal())
                     .add(context.now())
                     .forEach(context.out()::println);

@@ -95,7 +95,8 @@ final class Findings {
             List<String> cells = IntStream.range(0, header.size())
                     .mapToObj(i -> ProblemTableReader.cell(row, i))
                     .toList();
-            boolean fits = hasColumns && row.cells().stream().skip(header.size()).allMatch(String::isEmpty);
+            boolean fits =
+                    hasColumns && row.cells().stream().skip(header.size()).allMatch(String::isEmpty);
             originals.put(linesBefore + row.line(), fits ? cells : List.of(String.join(" · ", row.cells())));
         }
     }

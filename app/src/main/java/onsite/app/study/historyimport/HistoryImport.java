@@ -116,7 +116,8 @@ public final class HistoryImport implements PendingImport {
                 summary,
                 items,
                 history.losses(),
-                new HistoryRows(index, history, Set.copyOf(fresh), Set.copyOf(declined), openQuestions > 0).sideBySide());
+                new HistoryRows(index, history, Set.copyOf(fresh), Set.copyOf(declined), openQuestions > 0)
+                        .sideBySide());
     }
 
     /// How many problems it would add.

@@ -223,12 +223,15 @@ public final class HistoryReader {
         for (Mention found : findings.mentions) {
             int position = counts.merge(found.place(), 1, Integer::sum);
             String key = found.place() + (position == 1 ? "" : "." + position);
-            Mention mention = answers.typed(key, index::corrected).map(found::naming).orElse(found);
+            Mention mention =
+                    answers.typed(key, index::corrected).map(found::naming).orElse(found);
             ParseResult<LocalDate> day = day(dates.day(mention.date()));
             Optional<Solve> solve = Optional.empty();
             if (answers.skips(key)) {
                 findings.skip(mention, "you left it out");
-            } else if (day.found().isEmpty() && !mention.date().isEmpty() && mention.file().isEmpty()) {
+            } else if (day.found().isEmpty()
+                    && !mention.date().isEmpty()
+                    && mention.file().isEmpty()) {
                 findings.skip(mention, day.problem());
             } else {
                 solve = matcher.match(mention, key).map(problem -> solve(problem, mention, day.found()));
@@ -243,7 +246,9 @@ public final class HistoryReader {
         matches.stream()
                 .flatMap(match -> match.solve().stream())
                 .forEach(solve -> best.merge(
-                        solve.problem().id(), solve, (old, next) -> Solve.PREFERENCE.compare(old, next) > 0 ? old : next));
+                        solve.problem().id(),
+                        solve,
+                        (old, next) -> Solve.PREFERENCE.compare(old, next) > 0 ? old : next));
         // Tools have saved the same problem with its number and without.
         Set<String> links = new HashSet<>();
         best.values()

@@ -43,13 +43,18 @@ record HistoryRows(ProblemIndex index, History history, Set<Solve> fresh, Set<So
             List<Match> here = matches.getOrDefault(place, List.of());
             if (here.isEmpty()) {
                 String key = lines.contains(place) ? place : "";
-                rows.add(new Row(cells, key, "", causes.getOrDefault(place, isWaiting ? WAITING : "Left out"), Optional.empty()));
+                rows.add(new Row(
+                        cells,
+                        key,
+                        "",
+                        causes.getOrDefault(place, isWaiting ? WAITING : "Left out"),
+                        Optional.empty()));
             }
             for (Match match : here) {
                 rows.add(match.solve()
                         .map(solve -> row(cells, match.key(), solve, best.contains(solve)))
-                        .orElseGet(() ->
-                                new Row(cells, match.key(), "", causes.getOrDefault(place, WAITING), Optional.empty())));
+                        .orElseGet(() -> new Row(
+                                cells, match.key(), "", causes.getOrDefault(place, WAITING), Optional.empty())));
             }
         });
         return SideBySide.of(findings.columns(), rows, index.labels());

@@ -15,7 +15,8 @@ final class LineMarks {
     private static final int LENGTH_MAX = 500;
 
     /// Not units, such as ℃ and ㎡, a product, such as N × 3, or the lines of a table.
-    private static final Pattern SYMBOL = Pattern.compile("\\[[ xX]?]|~~|(?<!\\w ?)×|×(?! ?\\w)|[\\p{So}√&&[^°®©℀-⅏㌀-㏿─-╿]]");
+    private static final Pattern SYMBOL =
+            Pattern.compile("\\[[ xX]?]|~~|(?<!\\w ?)×|×(?! ?\\w)|[\\p{So}√&&[^°®©℀-⅏㌀-㏿─-╿]]");
 
     /// A few words after punctuation, or else the last word.
     private static final List<Pattern> ENDINGS = List.of(

@@ -75,14 +75,16 @@ public final class ListImport implements PendingImport {
         String text = corrected(input.text(), reader, answers);
         placement = reader.read(text, answers, new Findings(true));
         if (findings.originals().isEmpty()) {
-            throw new BadInputException("Onsite found no problems there. Put a LeetCode number, title or link on each line.");
+            throw new BadInputException(
+                    "Onsite found no problems there. Put a LeetCode number, title or link on each line.");
         }
         String name = answers.typed(NAME, Optional::of).orElseGet(() -> nameOf(input.source()));
         list = placement.toList(freeName(name), text.length() > PersonalList.TEXT_MAX ? "" : text, Optional.empty());
 
         var marks = new Findings(false);
         if (reader.hasMarks(input.text()) || new StatusQuestions(answers).hasColumn()) {
-            List<String> written = ProblemListReader.withoutChoices(input.text()).lines().toList();
+            List<String> written =
+                    ProblemListReader.withoutChoices(input.text()).lines().toList();
             ProblemListReader.readBlocks(index, written, answers, marks);
         }
         history = histories.match(withCheckBoxes(marks, answers), answers);
@@ -93,7 +95,8 @@ public final class ListImport implements PendingImport {
     /// The text, with a choice for each line that the user's answers changed.
     private String corrected(String text, ProblemListReader reader, ImportAnswers answers) {
         List<String> lines = new ArrayList<>(text.lines().toList());
-        Set<ListedProblem> evident = reader.read(text).found().stream().map(Found::problem).collect(Collectors.toSet());
+        Set<ListedProblem> evident =
+                reader.read(text).found().stream().map(Found::problem).collect(Collectors.toSet());
         for (Found found : reader.read(text, answers, findings).found()) {
             if (!evident.contains(found.problem()) && found.problem() instanceof ListedProblem.Ours(Slug slug)) {
                 lines.set(found.number() - 1, ProblemListReader.choose(lines.get(found.number() - 1), 1, slug));
@@ -142,7 +145,10 @@ public final class ListImport implements PendingImport {
     }
 
     private static String nameOf(String source) {
-        String name = source.replaceFirst(".*[/\\\\]", "").replaceFirst("\\.\\w+$", "").replaceAll("[-_\\s]+", " ").strip();
+        String name = source.replaceFirst(".*[/\\\\]", "")
+                .replaceFirst("\\.\\w+$", "")
+                .replaceAll("[-_\\s]+", " ")
+                .strip();
         return name.isEmpty() ? "My list" : HumanFormat.capitalize(name);
     }
 
@@ -161,7 +167,8 @@ public final class ListImport implements PendingImport {
 
     private String label(ListedProblem problem) {
         return switch (problem) {
-            case ListedProblem.Ours ours -> index.label(content.catalog().problem(ours.id()).orElseThrow());
+            case ListedProblem.Ours ours ->
+                index.label(content.catalog().problem(ours.id()).orElseThrow());
             case MissingProblem missing -> missing.name();
         };
     }
@@ -182,11 +189,13 @@ public final class ListImport implements PendingImport {
                         && Set.copyOf(other.missing()).equals(Set.copyOf(list.missing())))
                 .findFirst();
         if (same.isPresent()) {
-            return Optional.of("You already have this list, as " + DisplaySanitizer.quoted(same.get().name()) + ".");
+            return Optional.of("You already have this list, as "
+                    + DisplaySanitizer.quoted(same.get().name()) + ".");
         }
         return saved.size() < PersonalList.LISTS_MAX
                 ? Optional.empty()
-                : Optional.of("Onsite can't keep the list itself, because you have " + PersonalList.LISTS_MAX + " already.");
+                : Optional.of(
+                        "Onsite can't keep the list itself, because you have " + PersonalList.LISTS_MAX + " already.");
     }
 
     private Optional<String> amount() {
@@ -206,7 +215,9 @@ public final class ListImport implements PendingImport {
         summary.add("Found a list of %s, with %s marked as solved%s."
                 .formatted(
                         HumanFormat.count(placement.found().size(), "problem"),
-                        history.solves().isEmpty() ? "none" : String.valueOf(history.solves().size()),
+                        history.solves().isEmpty()
+                                ? "none"
+                                : String.valueOf(history.solves().size()),
                         openQuestions == 0 ? "" : " so far"));
         summary.add(whyNoList().orElse("Onsite will save it as " + DisplaySanitizer.quoted(list.name()) + "."));
         ImportPreview marks = solved.preview();
@@ -222,7 +233,9 @@ public final class ListImport implements PendingImport {
 
     /// The rows on the list that may be solved, but aren't checked off.
     private Stream<Findings.Skip> doubts() {
-        Set<String> listed = placement.found().stream().map(found -> Mention.place(found.number())).collect(Collectors.toSet());
+        Set<String> listed = placement.found().stream()
+                .map(found -> Mention.place(found.number()))
+                .collect(Collectors.toSet());
         return history.findings().skips().stream()
                 .filter(skip -> !skip.cause().equals(Findings.UNSOLVED) && listed.contains(skip.place()));
     }
@@ -239,9 +252,13 @@ public final class ListImport implements PendingImport {
                 .filter(mention -> !found.containsKey(mention.line()) && !dropped.contains(mention.line()))
                 .forEach(mention -> notes.put(mention.place(), "Another row has the same problem"));
         doubts().forEach(skip -> notes.put(skip.place(), "Not checked off: " + skip.cause()));
-        placement.unplaced().forEach(line -> notes.put(Mention.place(line.number()), "Not on the list: " + cause(line)));
+        placement
+                .unplaced()
+                .forEach(line -> notes.put(Mention.place(line.number()), "Not on the list: " + cause(line)));
         Map<Integer, Solve> solves = new HashMap<>();
-        history.matches().forEach(match -> match.solve().ifPresent(solve -> solves.put(match.mention().line(), solve)));
+        history.matches()
+                .forEach(match -> match.solve()
+                        .ifPresent(solve -> solves.put(match.mention().line(), solve)));
 
         List<Row> rows = new ArrayList<>();
         findings.originals().forEach((number, cells) -> {
@@ -252,7 +269,8 @@ public final class ListImport implements PendingImport {
                     .reduce((first, next) -> first + ", " + next)
                     .or(() -> solve.map(it -> it.problem().name()))
                     .orElse("");
-            String note = solve.map(it -> it.day().map(day -> "Solved on " + day).orElse("Solved"))
+            String note = solve.map(
+                            it -> it.day().map(day -> "Solved on " + day).orElse("Solved"))
                     .orElse(notes.getOrDefault(key, label.isEmpty() ? "Not on the list" : "To do"));
             var toggle = new Toggle(SOLVED + number, "Solved: " + label, solve.isPresent(), YES, NO);
             rows.add(new Row(cells, key, label, note, label.isEmpty() ? Optional.empty() : Optional.of(toggle)));

@@ -102,7 +102,9 @@ final class ProblemTableReader {
                     || (byCells == HistoryColumn.NUMBER && position == 0);
             return isEvident ? byCells : column;
         }
-        if (column == HistoryColumn.NUMBER && 2 * Set.copyOf(marks.cells()).size() + 6 < marks.cells().size() && marks.cells().stream().allMatch(cell -> cell.length() == 1)) {
+        if (column == HistoryColumn.NUMBER
+                && 2 * Set.copyOf(marks.cells()).size() + 6 < marks.cells().size()
+                && marks.cells().stream().allMatch(cell -> cell.length() == 1)) {
             return HistoryColumn.IGNORE; // a rating
         }
         boolean areOnesAndZeros = column == HistoryColumn.NUMBER
@@ -203,7 +205,10 @@ final class ProblemTableReader {
             return;
         }
         int links = evident.indexOf(HistoryColumn.LINK);
-        if (links >= 0 && !header.isEmpty() && HistoryColumn.TITLE.isNamed(header.get(links)) && !cells(links).stream().allMatch(ProblemTableReader::hasLink)) {
+        if (links >= 0
+                && !header.isEmpty()
+                && HistoryColumn.TITLE.isNamed(header.get(links))
+                && !cells(links).stream().allMatch(ProblemTableReader::hasLink)) {
             evident.set(links, HistoryColumn.TITLE); // some of its titles have a link
             return;
         }

@@ -41,8 +41,8 @@ record StatusQuestions(ImportAnswers answers) {
 
     boolean foundSolved() {
         return answers.questions().stream()
-                        .filter(question -> question.key().startsWith(STATUS))
-                        .anyMatch(question -> question.chosen().equals(Optional.of(SOLVED)));
+                .filter(question -> question.key().startsWith(STATUS))
+                .anyMatch(question -> question.chosen().equals(Optional.of(SOLVED)));
     }
 
     /// Whether a table has a column of marks, maybe because the user said so.

@@ -28,7 +28,9 @@ public record SideBySide(List<Column> columns, List<Row> rows, int more, List<St
     /// @param note such as why it's left out; may be empty
     public record Row(List<String> cells, String key, String reading, String note, Optional<Toggle> toggle) {
         public Row {
-            cells = cells.stream().map(cell -> TextLayout.cut(cell, CELL_LENGTH_MAX)).toList();
+            cells = cells.stream()
+                    .map(cell -> TextLayout.cut(cell, CELL_LENGTH_MAX))
+                    .toList();
         }
     }
 

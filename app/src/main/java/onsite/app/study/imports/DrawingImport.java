@@ -55,7 +55,8 @@ record DrawingImport(ImportPreview preview, String design) {
         Map<Box, String> keys = keys(drawn);
         ImportedDrawing drawing = corrected(drawn, keys, answers);
         Map<String, BoxReading> readings = BoxReading.of(drawing).stream()
-                .collect(Collectors.toMap(reading -> reading.box().id(), reading -> reading, (first, _) -> first, LinkedHashMap::new));
+                .collect(Collectors.toMap(
+                        reading -> reading.box().id(), reading -> reading, (first, _) -> first, LinkedHashMap::new));
         List<SideBySide.Row> rows = new ArrayList<>();
         keys.forEach((box, key) -> {
             Optional<BoxReading> reading = Optional.ofNullable(readings.get(box.id()));
@@ -63,14 +64,22 @@ record DrawingImport(ImportPreview preview, String design) {
             var _ = answers.ask(key, "What is the " + key + "?", ROLES, Optional.of(role));
             String original = box.text().isBlank() ? "(no text) " + box.icon() : HumanFormat.oneLine(box.text());
             rows.add(new SideBySide.Row(
-                    List.of(original), key, role, reading.map(DrawingImport::note).orElse(""), Optional.empty()));
+                    List.of(original),
+                    key,
+                    role,
+                    reading.map(DrawingImport::note).orElse(""),
+                    Optional.empty()));
         });
 
         DrawingImporter.Result imported =
                 DrawingImporter.into(DrawingImporter.ASSUMED_LOAD, settled(drawing, readings.values()), false);
         String found = "Found %s and %s."
-                .formatted(HumanFormat.count(drawn.boxes().size(), "box", "boxes"), HumanFormat.count(drawn.links().size(), "arrow"));
-        List<String> summary = Stream.of(found, guesses(readings.values()), imported.notice()).filter(text -> !text.isEmpty()).toList();
+                .formatted(
+                        HumanFormat.count(drawn.boxes().size(), "box", "boxes"),
+                        HumanFormat.count(drawn.links().size(), "arrow"));
+        List<String> summary = Stream.of(found, guesses(readings.values()), imported.notice())
+                .filter(text -> !text.isEmpty())
+                .toList();
         var preview = new ImportPreview(
                 Optional.empty(), summary, List.of(), List.of(), SideBySide.of(List.of(), rows, List.of()));
         return new DrawingImport(preview, DiagramLayout.with(imported.text(), CanvasInsertion.of(imported, Map.of())));
@@ -86,7 +95,11 @@ record DrawingImport(ImportPreview preview, String design) {
     }
 
     private static String guesses(Collection<BoxReading> readings) {
-        List<String> names = readings.stream().filter(BoxReading::isGuess).map(BoxReading::name).distinct().toList();
+        List<String> names = readings.stream()
+                .filter(BoxReading::isGuess)
+                .map(BoxReading::name)
+                .distinct()
+                .toList();
         return names.isEmpty() ? "" : "Onsite had to guess about " + HumanFormat.list(names, "and") + ".";
     }
 

@@ -46,7 +46,8 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "import",
-        description = "Imports solved problems, a list, cards, job applications, a drawing or an export. Skips what's already here.")
+        description =
+                "Imports solved problems, a list, cards, job applications, a drawing or an export. Skips what's already here.")
 public final class ImportCommand implements Runnable {
 
     private final CommandContext context;
@@ -71,10 +72,7 @@ public final class ImportCommand implements Runnable {
     @Option(names = "--yes", description = "import without asking; leaves out whatever is unclear")
     private boolean yes;
 
-    @Option(
-            names = "--as",
-            paramLabel = "KIND",
-            description = "what FILE holds: " + ImportKind.IDS)
+    @Option(names = "--as", paramLabel = "KIND", description = "what FILE holds: " + ImportKind.IDS)
     private String kind = "";
 
     @Option(
@@ -181,7 +179,8 @@ public final class ImportCommand implements Runnable {
             switch (kindOf(input, dialog)) {
                 case EXPORT -> importExport(input.in(), dialog);
                 case CARDS -> importCards(input.in(), dialog);
-                case HISTORY -> problems.run(file.toString(), text(input, HistoryReader.LIST_SIZE), SolutionFolder.EMPTY);
+                case HISTORY ->
+                    problems.run(file.toString(), text(input, HistoryReader.LIST_SIZE), SolutionFolder.EMPTY);
                 case LIST -> problems.runList(file.toString(), text(input, HistoryReader.LIST_SIZE));
                 case APPLICATIONS -> importApplications(text(input, ApplicationImport.SIZE), dialog);
                 case DRAWING -> printDesign(text(input, DrawingImport.SIZE));
@@ -214,12 +213,11 @@ public final class ImportCommand implements Runnable {
     private ImportKind kindOf(ImportInput input, ImportDialog dialog) throws IOException {
         if (!kind.isEmpty()) {
             return KebabCaseEnum.of(ImportKind.class, kind)
-                    .orElseThrow(() -> new BadInputException("--as takes " + ImportKind.IDS + ", not "
-                            + DisplaySanitizer.quoted(kind) + "."));
+                    .orElseThrow(() -> new BadInputException(
+                            "--as takes " + ImportKind.IDS + ", not " + DisplaySanitizer.quoted(kind) + "."));
         }
-        List<ImportKind> candidates = input.candidates(
-                () -> new HistoryReader(
-                        context.loadContent(), _ -> true, context.now().atZone(ZoneId.systemDefault())));
+        List<ImportKind> candidates = input.candidates(() -> new HistoryReader(
+                context.loadContent(), _ -> true, context.now().atZone(ZoneId.systemDefault())));
         if (candidates.size() > 1 && dialog.isInteractive()) {
             return dialog.ask(ImportKind.question(Optional.empty()))
                     .flatMap(id -> KebabCaseEnum.of(ImportKind.class, id))

@@ -39,8 +39,8 @@ record ImportInput(BufferedInputStream in, String name, boolean isDocument) {
     private static final int SAMPLE_BYTES = 1 << 16;
     private static final Pattern COMPANY_COLUMN =
             Pattern.compile("(?im)(^|[\\t,;|]) *\"?(company([ _]?name)?|employer)\"? *([\\t,;|]|$)");
-    private static final Pattern RESUME_SECTION =
-            Pattern.compile("(?im)^[^\\w\\n]*+(?:\\w++ ){0,2}?(experience|employment|education|skills|projects)[^\\w\\r\\n]*+$");
+    private static final Pattern RESUME_SECTION = Pattern.compile(
+            "(?im)^[^\\w\\n]*+(?:\\w++ ){0,2}?(experience|employment|education|skills|projects)[^\\w\\r\\n]*+$");
     private static final Pattern EXAMPLE = Pattern.compile("(?im)^[^\\w\\n]*+(example|input|output|constraints)s?\\b");
     private static final Pattern TAG = Pattern.compile("</?\\w[^<>]{0,200}+>");
     private static final Pattern ASKS_AND_ANSWERS = Pattern.compile("\\?\"? *[,;|] *\\S");
@@ -82,7 +82,8 @@ record ImportInput(BufferedInputStream in, String name, boolean isDocument) {
             return List.of(CARDS); // a package, or text with a header for cards
         }
         boolean isMarkup = start.strip().matches("(?s)[{<].*") || start.contains("\0");
-        if (name.matches("(?i).*\\.(drawio|dio|excalidraw|mmd|mermaid)") || (isMarkup && DrawingReader.isDrawing(start))) {
+        if (name.matches("(?i).*\\.(drawio|dio|excalidraw|mmd|mermaid)")
+                || (isMarkup && DrawingReader.isDrawing(start))) {
             return List.of(DRAWING);
         }
         boolean hasTabs = AnkiImport.recognizes(in, name.replaceFirst("(?i)^-$|\\.tsv$", ".txt"));
@@ -106,7 +107,9 @@ record ImportInput(BufferedInputStream in, String name, boolean isDocument) {
             case UNCLEAR -> List.of(HISTORY, LIST);
             case NONE -> List.of(HISTORY, QUESTION);
         };
-        return kinds.stream().flatMap(kind -> kind == HISTORY ? problems.stream() : Stream.of(kind)).toList();
+        return kinds.stream()
+                .flatMap(kind -> kind == HISTORY ? problems.stream() : Stream.of(kind))
+                .toList();
     }
 
     /// Empty if it looks like a table or a list.

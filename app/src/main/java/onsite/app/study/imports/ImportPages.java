@@ -104,7 +104,8 @@ public final class ImportPages implements Routes {
                 .filter(Slug::isSlug)
                 .flatMap(app.user(context).journal().entries(PersonalList.KIND)::find)
                 .filter(entry -> !entry.removed())
-                .<ImportView.Outcome>map(entry -> new ImportView.Prefilled(entry.body().name(), entry.body().text()))
+                .<ImportView.Outcome>map(entry -> new ImportView.Prefilled(
+                        entry.body().name(), entry.body().text()))
                 .orElseGet(ImportView.Nothing::new);
     }
 
@@ -197,7 +198,8 @@ public final class ImportPages implements Routes {
         show(app, context, outcome, questions, "");
     }
 
-    private static void show(AppContext app, Context context, ImportView.Outcome outcome, List<ImportQuestion> questions, String note) {
+    private static void show(
+            AppContext app, Context context, ImportView.Outcome outcome, List<ImportQuestion> questions, String note) {
         Journal journal = app.user(context).journal();
         List<ImportReceipt> receipts = journal.imports().current();
         List<ImportView.Earlier> earlier = receipts.stream()

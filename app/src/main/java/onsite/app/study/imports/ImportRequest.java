@@ -63,7 +63,8 @@ final class ImportRequest {
         this.requireJudge = requireJudge;
         Map<String, String> given = strings("answers");
         this.sheet = Objects.requireNonNullElse(given.remove("sheet"), "");
-        this.chosenKind = KebabCaseEnum.of(ImportKind.class, Objects.requireNonNullElse(given.remove(ImportKind.KEY), ""));
+        this.chosenKind =
+                KebabCaseEnum.of(ImportKind.class, Objects.requireNonNullElse(given.remove(ImportKind.KEY), ""));
         this.answers = new ImportAnswers(given);
     }
 
@@ -85,7 +86,9 @@ final class ImportRequest {
                 .filter(answer -> answer.startsWith("line "))
                 .map(answer -> "Onsite doesn't know " + DisplaySanitizer.quoted(answer.split("=", 2)[1])
                         + ". Pick a suggestion, or type LeetCode's number.");
-        return Stream.concat(Stream.of(note), unused).collect(Collectors.joining(" ")).strip();
+        return Stream.concat(Stream.of(note), unused)
+                .collect(Collectors.joining(" "))
+                .strip();
     }
 
     private void onConverted(FileText file) {
@@ -127,7 +130,8 @@ final class ImportRequest {
                 yield new ImportView.Drawing(drawing.preview(), drawing.design());
             }
             case RESUME -> new ImportView.Resume(Documents.readFrom(input.in()).text());
-            case QUESTION -> new ImportView.Question(Documents.readFrom(input.in()).text());
+            case QUESTION ->
+                new ImportView.Question(Documents.readFrom(input.in()).text());
         };
     }
 
@@ -214,7 +218,13 @@ final class ImportRequest {
 
     private ImportView.Outcome list(String source, String text) {
         var input = new ListImport.Input(source, text, options.path("date").asText());
-        var found = new ListImport(app.content(), historyReader(), input, answers, user.journal(), user.practice().now());
+        var found = new ListImport(
+                app.content(),
+                historyReader(),
+                input,
+                answers,
+                user.journal(),
+                user.practice().now());
         return isConfirmed()
                 ? new ImportView.Added(add(source, found), "/lists", "See your lists")
                 : new ImportView.Previewed(found.preview());

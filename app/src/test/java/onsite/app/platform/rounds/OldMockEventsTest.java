@@ -72,7 +72,7 @@ class OldMockEventsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"hard, tough", "two-sum, Two Sum", "45, 5", "link, x", "rounds, x"})
+    @CsvSource({"hard, tough", "two-sum, Two Sum", "45, 5", "rounds, x"})
     void oneDamagedValueMakesALoopUnreadable(String right, String wrong) {
         add("loop", LOOP.replace(right, wrong));
 

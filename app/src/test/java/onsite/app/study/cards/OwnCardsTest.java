@@ -101,7 +101,8 @@ class OwnCardsTest {
         var in = new BufferedInputStream(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)));
         server.close();
         try (Store store = Store.open(home.resolve("onsite.db"))) {
-            AnkiImport.read(in, "deck.txt", Decks.read(home), new ImportAnswers(Map.of())).addTo(store.journal(), clock.instant());
+            AnkiImport.read(in, "deck.txt", Decks.read(home), new ImportAnswers(Map.of()))
+                    .addTo(store.journal(), clock.instant());
         }
         start();
     }

@@ -78,7 +78,8 @@ class ImportFlowTest {
     void theKindIsRecognizedOrAmbiguous(String name, String text, String expected) throws IOException {
         var in = new BufferedInputStream(
                 new ByteArrayInputStream(text.replace('¶', '\n').getBytes(StandardCharsets.UTF_8)));
-        assertThat(new ImportInput(in, name, false).candidates(ImportFlowTest::reader)).hasToString(expected);
+        assertThat(new ImportInput(in, name, false).candidates(ImportFlowTest::reader))
+                .hasToString(expected);
     }
 
     private static HistoryReader reader() {

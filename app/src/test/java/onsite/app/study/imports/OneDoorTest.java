@@ -49,7 +49,9 @@ class OneDoorTest {
 
     private List<PersonalList> lists() {
         try (Store store = Store.open(home.resolve("onsite.db"))) {
-            return store.journal().entries(PersonalList.KIND).current().stream().map(JournalEntry::body).toList();
+            return store.journal().entries(PersonalList.KIND).current().stream()
+                    .map(JournalEntry::body)
+                    .toList();
         }
     }
 
@@ -80,7 +82,8 @@ class OneDoorTest {
     void everyKindIsRecognized(String name, String text, String expected) throws IOException {
         var in = new ByteArrayInputStream(text.replace('¶', '\n').getBytes(StandardCharsets.UTF_8));
 
-        assertThat(ImportInput.open(in, name, "", _ -> {}).candidates(OneDoorTest::reader)).hasToString(expected);
+        assertThat(ImportInput.open(in, name, "", _ -> {}).candidates(OneDoorTest::reader))
+                .hasToString(expected);
     }
 
     @Test
@@ -88,7 +91,8 @@ class OneDoorTest {
         assertThat(bring("from-my-recruiter.csv", TRACKER).out()).contains("add --yes");
         assertThat(lists()).isEmpty();
 
-        assertThat(bring("from-my-recruiter.csv", TRACKER, "--yes", "--answer", "line 4=skip").out())
+        assertThat(bring("from-my-recruiter.csv", TRACKER, "--yes", "--answer", "line 4=skip")
+                        .out())
                 .contains("Imported a list and 1 solved problem.");
         assertThat(lists()).singleElement().satisfies(list -> {
             assertThat(list.name()).isEqualTo("From my recruiter");
@@ -106,25 +110,40 @@ class OneDoorTest {
     void aTrackerWithNewMarksAddsNoSecondList() throws IOException {
         bring("tracker.csv", TRACKER, "--yes");
 
-        assertThat(bring("tracker.csv", TRACKER.replace("To do", "Solved"), "--yes", "--as", "list").out())
+        assertThat(bring("tracker.csv", TRACKER.replace("To do", "Solved"), "--yes", "--as", "list")
+                        .out())
                 .contains("You already have this list", "Imported 1 solved problem.");
         assertThat(lists()).hasSize(1);
     }
 
     @Test
     void aCorrectedRowKeepsItsMarkAndStaysCorrectedInTheSavedList() throws IOException {
-        String out = bring("a.csv", TRACKER, "--yes", "--answer", "line 2=3Sum", "--answer", "line 3=146", "--answer", "line 4=skip").out();
+        String out = bring(
+                        "a.csv",
+                        TRACKER,
+                        "--yes",
+                        "--answer",
+                        "line 2=3Sum",
+                        "--answer",
+                        "line 3=146",
+                        "--answer",
+                        "line 4=skip")
+                .out();
 
         assertThat(out).contains("line 2)", "1 solved problem").doesNotContain("Two Sum (", "LRU Cache (");
         PersonalList list = lists().getFirst();
         assertThat(list.problems()).containsExactly("three-sum", "lru-cache");
-        assertThat(new ProblemListReader(TestContent.all()).read(list.text()).toList("Again", "", Optional.empty()).problems())
+        assertThat(new ProblemListReader(TestContent.all())
+                        .read(list.text())
+                        .toList("Again", "", Optional.empty())
+                        .problems())
                 .isEqualTo(list.problems());
     }
 
     @Test
     void aRowOfAListCanBeCheckedOrUnchecked() throws IOException {
-        String out = bring("a.csv", TRACKER, "--answer", "solved 2=no", "--answer", "solved 3=yes").out();
+        String out = bring("a.csv", TRACKER, "--answer", "solved 2=no", "--answer", "solved 3=yes")
+                .out();
 
         assertThat(out).contains("Climbing Stairs (").doesNotContain("Two Sum (");
     }
@@ -155,13 +174,24 @@ class OneDoorTest {
 
     @Test
     void aCardsColumnsAreReadByTheirNamesOrAsTold() throws IOException {
-        assertThat(bring("a.csv", "My cards,,\n\nID,Question,Answer\n7,Why TCP,Order").out()).contains("Skipped \"My cards\": it's above the column names");
+        assertThat(bring("a.csv", "My cards,,\n\nID,Question,Answer\n7,Why TCP,Order")
+                        .out())
+                .contains("Skipped \"My cards\": it's above the column names");
         bring("a.md", "| Question | Answer |\n|---|---|\n| Why DNS | Names |");
-        bring("b.txt", "Nothing\tWhy UDP", "--as", "cards", "--answer", "column 1=answer", "--answer", "column 2=question");
+        bring(
+                "b.txt",
+                "Nothing\tWhy UDP",
+                "--as",
+                "cards",
+                "--answer",
+                "column 1=answer",
+                "--answer",
+                "column 2=question");
 
         try (Store store = Store.open(home.resolve("onsite.db"))) {
             assertThat(store.journal().entries(CustomCard.KIND).current())
-                    .extracting(card -> card.body().question() + " / " + card.body().answer())
+                    .extracting(
+                            card -> card.body().question() + " / " + card.body().answer())
                     .containsExactlyInAnyOrder("Why TCP / Order", "Why DNS / Names", "Why UDP / Nothing");
         }
     }
@@ -169,10 +199,22 @@ class OneDoorTest {
     @Test
     void aDrawingsBoxesAreListedAndCanBeCorrected() throws IOException {
         String drawing = "flowchart LR\nAlice --> Orders --> Ledger\nOrders --> Legend";
-        assertThat(bring("a.mmd", drawing).err()).contains("guess about Alice, Orders, Ledger and Legend.", "box Alice=client", "box Ledger=service");
+        assertThat(bring("a.mmd", drawing).err())
+                .contains("guess about Alice, Orders, Ledger and Legend.", "box Alice=client", "box Ledger=service");
 
-        Ran ran = bring("a.mmd", drawing, "--answer", "box Ledger=database", "--answer", "box Legend=skip", "--answer", "box Alice=scheduler");
+        Ran ran = bring(
+                "a.mmd",
+                drawing,
+                "--answer",
+                "box Ledger=database",
+                "--answer",
+                "box Legend=skip",
+                "--answer",
+                "box Alice=scheduler");
 
-        assertThat(ran.out()).containsPattern("Ledger:\\s+kind: database").containsPattern("Alice:\\s+kind: scheduler").doesNotContain("Legend");
+        assertThat(ran.out())
+                .containsPattern("Ledger:\\s+kind: database")
+                .containsPattern("Alice:\\s+kind: scheduler")
+                .doesNotContain("Legend");
     }
 }

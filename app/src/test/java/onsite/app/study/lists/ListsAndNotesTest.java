@@ -260,9 +260,11 @@ class ListsAndNotesTest {
     @Test
     void aNewListWithMarksGoesToItsPreviewAndIsNotSavedYet() throws Exception {
         String text = "Title,Progress\nGas Station,Done\nLRU Cache,Not started";
-        var reply = Jsoup.parse(api.form("/lists", Map.of("name", "Half done", "text", text)).body());
+        var reply = Jsoup.parse(
+                api.form("/lists", Map.of("name", "Half done", "text", text)).body());
 
-        assertThat(reply.select("#list[data-name='Half done']").getFirst().wholeText()).isEqualTo(text);
+        assertThat(reply.select("#list[data-name='Half done']").getFirst().wholeText())
+                .isEqualTo(text);
         assertThat(page("/lists")).doesNotContain("Half done");
     }
 

@@ -27,13 +27,25 @@ public record BoxReading(Box box, String name, Role role, boolean isGuess, List<
                 .map(box -> {
                     BoxText words = BoxText.of(box);
                     Stream<String> called = clients.contains(box)
-                            ? drawing.links().stream().filter(link -> link.from().equals(box.id())).map(ImportedDrawing.Link::to)
-                            : graph.calls().stream().filter(call -> call.from().equals(box.id())).map(CallGraph.Call::to);
-                    List<String> callees = called.filter(names::containsKey).map(names::get).distinct().toList();
+                            ? drawing.links().stream()
+                                    .filter(link -> link.from().equals(box.id()))
+                                    .map(ImportedDrawing.Link::to)
+                            : graph.calls().stream()
+                                    .filter(call -> call.from().equals(box.id()))
+                                    .map(CallGraph.Call::to);
+                    List<String> callees = called.filter(names::containsKey)
+                            .map(names::get)
+                            .distinct()
+                            .toList();
                     return clients.contains(box)
-                            ? new BoxReading(box, words.name(), new ImportedDrawing.Client(), !words.isClient(), callees)
+                            ? new BoxReading(
+                                    box, words.name(), new ImportedDrawing.Client(), !words.isClient(), callees)
                             : new BoxReading(
-                                    box, words.name(), new ImportedDrawing.Part(words.type().kind()), !words.hasKnownType(), callees);
+                                    box,
+                                    words.name(),
+                                    new ImportedDrawing.Part(words.type().kind()),
+                                    !words.hasKnownType(),
+                                    callees);
                 })
                 .toList();
     }

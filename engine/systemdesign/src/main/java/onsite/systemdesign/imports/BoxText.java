@@ -122,7 +122,10 @@ record BoxText(String name, String details, boolean isCylinder, String icon, Opt
 
     /// Whether anything says what kind of part it is.
     boolean hasKnownType() {
-        return role.isPresent() || isCylinder || writtenType().isPresent() || iconType().isPresent();
+        return role.isPresent()
+                || isCylinder
+                || writtenType().isPresent()
+                || iconType().isPresent();
     }
 
     boolean isStore() {
@@ -164,7 +167,8 @@ record BoxText(String name, String details, boolean isCylinder, String icon, Opt
     }
 
     private Optional<ComponentKind> chosenKind() {
-        return role.flatMap(it -> it instanceof ImportedDrawing.Part(ComponentKind kind) ? Optional.of(kind) : Optional.empty());
+        return role.flatMap(
+                it -> it instanceof ImportedDrawing.Part(ComponentKind kind) ? Optional.of(kind) : Optional.empty());
     }
 
     PartType type() {

@@ -91,13 +91,17 @@ public record ImportedDrawing(
                 .map(group -> new Group(
                         group.id(),
                         group.title(),
-                        group.members().stream().filter(member -> !member.equals(id)).toList(),
+                        group.members().stream()
+                                .filter(member -> !member.equals(id))
+                                .toList(),
                         group.at()))
                 .toList();
         return new ImportedDrawing(
                 boxes.stream().filter(box -> !box.id().equals(id)).toList(),
                 smaller,
-                links.stream().filter(link -> !link.from().equals(id) && !link.to().equals(id)).toList(),
+                links.stream()
+                        .filter(link -> !link.from().equals(id) && !link.to().equals(id))
+                        .toList(),
                 notes,
                 skipped,
                 remarks,

@@ -283,15 +283,14 @@ class DatabaseRecoveryTest {
         Migrations migrations = RecordedVersion.surroundings(home, content).migrations();
         Path file = home.resolve("onsite.db");
         Path intact = Files.copy(file, folder.resolve("intact.db"));
-        List<String> sessions = sessions(file);
         destroyRoot(file, "entries");
 
         DatabaseRecovery recovery = DatabaseRecovery.run(file, migrations, NOW).orElseThrow();
 
         assertThat(recovery.losses().lost()).isEmpty();
         assertThat(recovery.losses().complete()).isTrue();
-        assertThat(sessions(file)).isEqualTo(sessions);
         Store.open(intact, migrations).close();
+        assertThat(sessions(file)).isNotEmpty().isEqualTo(sessions(intact));
         assertThat(rows(file)).isEqualTo(rows(intact));
         try (Store store = Store.open(file)) {
             assertThat(new MockEventLog(store.journal()).startingWith(RoundPlan.class))
