@@ -121,6 +121,9 @@ class KeptConversationsTest {
                                 .valueStream()
                                 .map(JsonNode::asText)
                                 .filter(line -> !isNewResult || RecordedDebrief.isVote(line))
+                                .map(line -> page.getKey().startsWith(KeptFactsTest.INTERVIEWER)
+                                        ? line.replaceFirst("^Candidate: ", "You: ")
+                                        : line)
                                 .toList();
                         check(
                                 softly,
