@@ -125,11 +125,16 @@ public final class HistoryReader {
         if (findings.skips().stream().anyMatch(skip -> skip.cause().equals(Findings.UNSOLVED))) {
             return Purpose.TO_DO;
         }
-        if (new StatusQuestions(answers).foundMarks() && !findings.columns().isEmpty()) {
+        if (new StatusQuestions(answers).cameUp() && !findings.columns().isEmpty()) {
             return Purpose.SOLVED;
         }
         if (new ProblemTableReader(index, text).hasFrequencies()) {
             return Purpose.TO_DO;
+        }
+        if (!answers.open().isEmpty() && !findings.columns().isEmpty()) {
+            // Its rows wait for an answer about a column.
+            boolean isShort = findings.originals().size() <= EASY_TO_CHECK;
+            return isShort || new StatusQuestions(answers).hasColumn() ? Purpose.SOLVED : Purpose.UNCLEAR;
         }
         List<Solve> solves = match(findings, answers).solves();
         boolean hasOurs = solves.stream().anyMatch(solve -> solve.problem().isOurs());

@@ -87,6 +87,9 @@ public final class ListImport implements PendingImport {
                     ProblemListReader.withoutChoices(input.text()).lines().toList();
             ProblemListReader.readBlocks(index, written, answers, marks);
         }
+        if (!new StatusQuestions(answers).cameUp()) {
+            marks.mentions.clear(); // a history without marks is all solved, but a list is all to do
+        }
         history = histories.match(withCheckBoxes(marks, answers), answers);
         solved = histories.prepare(history, input.date(), answers, journal, known);
         openQuestions = answers.open().size();
@@ -123,7 +126,7 @@ public final class ListImport implements PendingImport {
         return index.corrected(typed)
                 .map(name -> index.numbered(name.number())
                         .map(entry -> entry.problem().slug())
-                        .orElse(ProblemListReader.ELSEWHERE))
+                        .orElse(ProblemListReader.numbered(name.number())))
                 .or(() -> index.named(typed).map(Problem::slug));
     }
 

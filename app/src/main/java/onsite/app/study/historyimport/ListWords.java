@@ -92,6 +92,11 @@ final class ListWords {
     ///
     /// @param beside the marks of the same column or list
     static Optional<Boolean> meaning(String mark, Set<String> beside) {
+        String word = mark.replaceAll("^\\P{L}+|\\P{L}+$", "");
+        String symbol = mark.replace(word, "").strip();
+        if (speaksOfSolving(word) && isMark(symbol) && isYes(symbol) == isYes(word)) {
+            return Optional.of(isYes(word)); // as in "✅ Solved"
+        }
         Stream<String> others = beside.stream().filter(other -> !other.equalsIgnoreCase(mark));
         boolean isUnclear = switch (mark.toLowerCase(Locale.ROOT)) {
             case "x", "1" -> !others.allMatch(ListWords::isNo);

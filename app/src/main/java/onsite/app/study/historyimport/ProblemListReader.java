@@ -44,6 +44,8 @@ public final class ProblemListReader {
     /// The choice for a line that names no problem.
     static final Slug NOTHING = new Slug("nothing");
 
+    private static final Pattern NUMBERED = Pattern.compile("\\[onsite: leetcode-([1-9]\\d{0,3})]$");
+
     private static final Pattern TABLE_RULE = Pattern.compile("(?=.*\\|)(?=.*-)[-:|\\s]+");
 
     private final Map<Slug, Problem> problems;
@@ -56,6 +58,11 @@ public final class ProblemListReader {
     ProblemListReader(LoadedContent content, ProblemIndex index) {
         this.problems = content.catalog().problems();
         this.index = index;
+    }
+
+    /// The choice for a line that means a LeetCode problem which Onsite lacks.
+    static Slug numbered(int number) {
+        return new Slug("leetcode-" + number);
     }
 
     /// Returns the text with a note that a line means this problem.
@@ -252,6 +259,12 @@ public final class ProblemListReader {
                     elsewhere.add(lines.size());
                 }
                 if (line.endsWith("[onsite: " + NOTHING + "]")) {
+                    ignored.add(lines.size());
+                }
+                Matcher numbered = NUMBERED.matcher(line);
+                if (numbered.find()) {
+                    var other = SolvedProblem.elsewhere(Integer.parseInt(numbered.group(1)), "", Mention.Origin.USER);
+                    add(lines.size(), missing(other, RowDetails.NONE));
                     ignored.add(lines.size());
                 }
                 problem.ifPresent(found -> chosen.put(lines.size(), found));

@@ -45,6 +45,12 @@ record StatusQuestions(ImportAnswers answers) {
                 .anyMatch(question -> question.chosen().equals(Optional.of(SOLVED)));
     }
 
+    /// Whether anything in the input raised the question of what's solved.
+    boolean cameUp() {
+        return answers.questions().stream()
+                .anyMatch(question -> question.choices().contains(SOLVED));
+    }
+
     /// Whether a table has a column of marks, maybe because the user said so.
     boolean hasColumn() {
         return answers.questions().stream()

@@ -12,6 +12,8 @@ import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import onsite.app.Ran;
 import onsite.app.TestContent;
@@ -141,6 +143,26 @@ class OneDoorTest {
     }
 
     @Test
+    void aCatalogWithoutMarksIsNeverTakenAsSolvedWithoutAsking() throws IOException {
+        String catalog = IntStream.rangeClosed(3001, 3012)
+                .mapToObj(number -> number + ",Problem " + number + "," + number % 3)
+                .collect(Collectors.joining("\n", "id,title,dislikes\n", ""));
+
+        assertThat(bring("a.csv", catalog).err()).contains("It could also be --as list.");
+        assertThat(bring("a.csv", catalog, "--as", "list", "--answer", "column dislikes=ignore")
+                        .out())
+                .contains("12 problems, with none marked as solved.");
+    }
+
+    @Test
+    void aRowCanBeCorrectedToAProblemThatOnsiteLacks() throws IOException {
+        bring("a.md", "- [x] Two Sum\n- [ ] Subsets", "--yes", "--answer", "line 2=3077");
+
+        assertThat(lists().getFirst().problems()).containsExactly("two-sum");
+        assertThat(lists().getFirst().missing()).singleElement().asString().contains("3077");
+    }
+
+    @Test
     void aRowOfAListCanBeCheckedOrUnchecked() throws IOException {
         String out = bring("a.csv", TRACKER, "--answer", "solved 2=no", "--answer", "solved 3=yes")
                 .out();
@@ -165,6 +187,7 @@ class OneDoorTest {
         Day,Practice¶1,leetcode.com/problems/two-sum leetcode.com/problems/3sum¶2,leetcode.com/problems/subsets¶3,Review | 3
         Problem,Category¶Two Sum: leetcode.com/problems/two-sum,Subsets¶3Sum: leetcode.com/problems/3sum,Subsets¶Single Number,Subsets | 3
         Problem,Time Complexity,Hints Used¶Two Sum,n,Yes¶3Sum,n,No¶Single Number,1,No                                    | 3
+        Problem,Status¶Two Sum,✅ Solved¶3Sum,✅ Solved | 2
         Qno,Name¶1,Two Sum¶15,¶136,Single Number                                                                         | 3
         Name,Date¶1411. Ways to Paint N × 3 Grid,2026-01-02¶2654. Make All Elements Equal to 1,2026-01-02¶Two Sum,2026-01-02 | 3
         """)
