@@ -24,7 +24,7 @@ final class EditorRoomTest {
             visit.seeNoBarrier("the room");
 
             visit.submit();
-            assertThat(page.locator("#talk-log .latest")).containsText("not right yet");
+            assertThat(page.locator("#talk-log .latest")).containsText("isn't right yet");
             visit.button("Pause").click();
             visit.button("Resume").click();
             assertThat(visit.editor()).isVisible();

@@ -343,10 +343,11 @@ final class LostWorkTest {
             Page page = visit.open(visit.post("/design/url-shortener", "level=senior"))
                     .page();
             Locator box = page.locator("#own-question");
-            String text = "word ".repeat(1200);
+            String text = "word ".repeat(4200);
             page.evaluate("text => navigator.clipboard.writeText(text)", text);
             box.press("Control+v");
-            assertThat(page.locator(".answering .complaint")).containsText("6,000 characters, and the limit is 5,000");
+            assertThat(page.locator(".answering .complaint"))
+                    .containsText("21,000 characters, and the limit is 20,000");
             box.press("Enter");
             assertThat(box).hasValue(text);
             box.fill("");

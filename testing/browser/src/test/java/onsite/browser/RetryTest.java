@@ -123,7 +123,8 @@ final class RetryTest {
 
     /// The interviewer says an unconfirmed design back before the interview ends.
     private static void endInterview(Visit visit) {
-        visit.endRound();
+        visit.button("End the round").click();
+        visit.page().locator("#ending form[action$='/end'] button").click();
         assertThat(visit.page().locator("#ending")).isHidden();
         assertThat(visit.page().locator("#review")).isVisible();
         visit.page().waitForLoadState();
