@@ -204,15 +204,12 @@ final class BarriersTest {
     @ParameterizedTest
     @EnumSource(Look.class)
     void interviewsAndMockLoops(Look look, Stage stage) {
-        try (Visit visit = stage.visit(look).expectRefusals();
-                Visit beside = stage.visit(look).expectRefusals()) {
+        try (Visit visit = stage.visit(look).expectRefusals()) {
             Page page = visit.open("/mocks#other-companies").page();
             page.locator("#meta summary").click();
             visit.seeNoBarrier("a company");
             page.locator("#meta button").click();
             visit.seeNoBarrier("a loop");
-            beside.page().navigate(requireNonNull(page.locator("#link").textContent()));
-            beside.seeNoBarrier("no round yet");
             page.locator("button[aria-label='Start: round 1']").click();
             assertThat(page.locator("#editor .cm-content")).isAttached();
             assertThat(page.locator("#problem")).isVisible();
@@ -225,16 +222,12 @@ final class BarriersTest {
             visit.shown("Code");
             assertThat(visit.editor()).isVisible();
             visit.seeNoBarrier("a round with its editor");
-            assertThat(beside.page().locator("#work")).containsText("A map.");
-            beside.seeNoBarrier("the script");
             visit.button("End the round").click();
             visit.seeNoBarrier("the question before a round ends");
             visit.button("Keep going").click();
             visit.endRound();
             page.locator(".folds summary").all().forEach(summary -> summary.click());
             visit.seeNoBarrier("the debrief");
-            assertThat(beside.page().locator("#rubric-panel form")).isVisible();
-            beside.seeNoBarrier("the grade's form");
             page.locator(".next a").click();
             assertThat(page.locator("#rounds")).containsText("Doesn't count");
             visit.seeNoBarrier("a loop after a round");

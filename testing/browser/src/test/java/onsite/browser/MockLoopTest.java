@@ -114,6 +114,10 @@ final class MockLoopTest {
                     designRound(candidate, loop, round);
                     continue;
                 }
+                if (page.locator("#notes-help[data-ungraded]").count() > 0) {
+                    candidate.button("Skip the introduction").click(); // it has no draft
+                    assertThat(page.locator("#notes-help[data-ungraded]")).hasCount(0);
+                }
                 if (page.locator("#notes").count() > 0) {
                     page.locator("#notes").fill("What I said in round " + round);
                     assertThat(page.locator("#notes-saved")).hasText("Saved");
