@@ -12,7 +12,7 @@ import onsite.runner.node.TypeEraser;
 public final class EditorialCode {
     private static final String JAVASCRIPT = ".js";
 
-    private static final Pattern APPROACH = Pattern.compile("approaches/\\w+\\.py");
+    private static final Pattern APPROACH = Pattern.compile("approaches/\\w+\\.\\w+");
 
     private EditorialCode() {}
 
@@ -28,17 +28,14 @@ public final class EditorialCode {
     /// A file of `submissions/accepted`, or one of the [#approaches]. JavaScript without a file is derived from the
     /// TypeScript of the same name.
     public static String read(Problem problem, String file) throws IOException {
-        if (APPROACH.matcher(file).matches()) {
-            return Files.readString(problem.directory().resolve(file));
-        }
         if (!isDerived(problem, file)) {
-            return Files.readString(accepted(problem, file));
+            return Files.readString(path(problem, file));
         }
         String typeScript = file.substring(0, file.length() - JAVASCRIPT.length()) + ".ts";
-        return TypeEraser.erase(Files.readString(accepted(problem, typeScript)));
+        return TypeEraser.erase(Files.readString(path(problem, typeScript)));
     }
 
-    /// The names of the editorial's solutions that are derived.
+    /// The names of the editorial's accepted solutions that are derived.
     public static List<String> derived(Problem problem) {
         return problem.editorial()
                 .lines()
@@ -47,10 +44,12 @@ public final class EditorialCode {
     }
 
     private static boolean isDerived(Problem problem, String file) {
-        return file.endsWith(JAVASCRIPT) && !Files.exists(accepted(problem, file));
+        return file.endsWith(JAVASCRIPT) && !Files.exists(path(problem, file));
     }
 
-    private static Path accepted(Problem problem, String file) {
-        return problem.directory().resolve("submissions/accepted").resolve(file);
+    private static Path path(Problem problem, String file) {
+        return APPROACH.matcher(file).matches()
+                ? problem.directory().resolve(file)
+                : problem.directory().resolve("submissions/accepted").resolve(file);
     }
 }

@@ -191,18 +191,24 @@ public final class ReferenceSolutionRunner {
     /// Compiles one of the package's submissions. The caller closes it.
     public Program compiled(Problem problem, ExampleSubmission packaged)
             throws IOException, InterruptedException, BrokenPackageException {
+        return compiled(problem, read(problem, packaged), packaged.file().getFileName().toString());
+    }
+
+    /// Compiles code of the package. The caller closes it.
+    ///
+    /// @param name the code's name in an error
+    public Program compiled(Problem problem, Submission submission, String name)
+            throws IOException, InterruptedException, BrokenPackageException {
         if (problem.testsBy().isPresent() && !isolates) {
             throw new BrokenPackageException("a model's code only runs in a sandbox");
         }
-        Submission submission = read(problem, packaged);
-        LanguageSupport support = languages.get(packaged.language());
+        LanguageSupport support = languages.get(submission.language());
         if (support == null || !support.toolchain().isPresent()) {
-            throw new IOException(packaged.language().label() + " is not installed");
+            throw new IOException(submission.language().label() + " is not installed");
         }
         return switch (support.compile(compilable(problem, submission), problem.signature())) {
             case Compilation.Rejected<?> rejected ->
-                throw new BrokenPackageException(
-                        packaged.file().getFileName() + " does not compile: " + rejected.messages());
+                throw new BrokenPackageException(name + " does not compile: " + rejected.messages());
             case Compilation.Done(Program program) -> program;
         };
     }

@@ -68,6 +68,21 @@ final class EditorialCodeCheckTest {
     }
 
     @Test
+    void anApproachInJavaScriptIsDerivedAndJudged() throws Exception {
+        Fixture.assumeInstalled(Language.JAVASCRIPT);
+        Files.writeString(pack.resolve("editorial.md"), "One loop.\n\n```solutions\napproaches/count.js\n```\n");
+        Path file = Files.createDirectory(pack.resolve("approaches")).resolve("count.ts");
+        Problem problem = ProblemPackage.read(pack).problem().orElseThrow();
+        var check = new EditorialCodeCheck(Fixture.judge());
+
+        Files.writeString(file, TYPESCRIPT);
+        assertThat(check.faults(problem)).isEmpty();
+
+        Files.writeString(file, TYPESCRIPT.replace(">=", "<"));
+        assertThat(check.faults(problem)).singleElement().asString().startsWith("approaches/count.js fails on");
+    }
+
+    @Test
     void typeScriptWhoseTypesCannotBeErasedIsAFault() throws Exception {
         Fixture.assumeInstalled(Language.JAVASCRIPT);
         Files.writeString(pack.resolve("editorial.md"), "One loop.\n\n```solutions\nsolution.js\nsolution.ts\n```\n");

@@ -21,22 +21,20 @@ import onsite.judge.tests.TestCase;
 import onsite.runner.language.Program;
 import onsite.runner.run.RunLog;
 
-/// Judges the editorial code that an ordinary verdict doesn't cover: the brute force and the other approaches in
-/// Python, and derived
-/// JavaScript.
+/// Judges the editorial code that an ordinary verdict doesn't cover: the brute force in Python, the other
+/// approaches, and derived JavaScript.
 public record EditorialCodeCheck(Judge judge) {
     /// @return a sentence for each fault
     public List<String> faults(Problem problem) throws IOException, InterruptedException, BrokenPackageException {
         var faults = new ArrayList<String>();
         for (ExampleSubmission each : ExampleSubmission.list(problem.directory())) {
             if (ReferenceSolutionRunner.isBruteForce(each) && each.language() != Language.JAVA) {
-                onSmallTests(problem, each)
-                        .ifPresent(fault -> faults.add(each.file().getFileName() + " " + fault));
+                String file = each.file().getFileName().toString();
+                onSmallTests(problem, file).ifPresent(fault -> faults.add(file + " " + fault));
             }
         }
         for (String file : EditorialCode.approaches(problem)) {
-            var approach = new ExampleSubmission(problem.directory().resolve(file), Language.PYTHON, Verdict.ACCEPTED);
-            onSmallTests(problem, approach).ifPresent(fault -> faults.add(file + " " + fault));
+            onSmallTests(problem, file).ifPresent(fault -> faults.add(file + " " + fault));
         }
         for (String file : EditorialCode.derived(problem)) {
             derived(problem, file)
@@ -56,15 +54,18 @@ public record EditorialCodeCheck(Judge judge) {
     }
 
     /// The small tests are sized for Java's brute force. This one has to finish half of them, and get none wrong.
-    private Optional<String> onSmallTests(Problem problem, ExampleSubmission packaged)
+    private Optional<String> onSmallTests(Problem problem, String file)
             throws IOException, InterruptedException, BrokenPackageException {
+        Language language = Language.ofFileName(file)
+                .orElseThrow(() -> new BrokenPackageException(file + " is in no language that Onsite supports"));
+        Submission code = Submission.of(problem.slug(), language, EditorialCode.read(problem, file));
         Judge.Components parts = judge.components();
         List<TestCase> tests = parts.tests().of(problem).stream()
                 .filter(TestCase::isSmall)
                 .sorted(Comparator.comparingInt(test -> test.input().length()))
                 .toList();
         List<Optional<RunLog.Outcome>> outcomes;
-        try (Program program = parts.solutions().compiled(problem, packaged)) {
+        try (Program program = parts.solutions().compiled(problem, code, file)) {
             outcomes = new SmallTestRunner(parts.runner()).run(problem, program, tests);
         }
         int finished = 0;
