@@ -1,0 +1,3 @@
+- line: 'for (int service = 0; service < n; service++) {'
+  mutant: 'for (int service = 0; service <= n; service++) {'
+  reason: the extra list is never read

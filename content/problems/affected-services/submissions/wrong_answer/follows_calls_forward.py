@@ -1,0 +1,18 @@
+# Wrong: spreads a failure to the services that a service calls, instead of to its callers.
+class Solution:
+    def count_affected(self, n: int, calls: list[list[int]], broken: int) -> int:
+        callers = [[] for _ in range(n)]
+        for callee, caller in calls:
+            callers[callee].append(caller)
+        seen = [False] * n
+        seen[broken] = True
+        stack = [broken]
+        affected = 0
+        while stack:
+            service = stack.pop()
+            affected += 1
+            for caller in callers[service]:
+                if not seen[caller]:
+                    seen[caller] = True
+                    stack.append(caller)
+        return affected

@@ -1,0 +1,18 @@
+# Wrong: follows only the first new neighbor of each node, and gives up at a dead end.
+class Solution:
+    def valid_path(self, n: int, edges: list[list[int]], source: int, destination: int) -> bool:
+        neighbors = [[] for _ in range(n)]
+        for a, b in edges:
+            neighbors[a].append(b)
+            neighbors[b].append(a)
+        seen = [False] * n
+        seen[source] = True
+        stack = [source]
+        while stack:
+            node = stack.pop()
+            for neighbor in neighbors[node]:
+                if not seen[neighbor]:
+                    seen[neighbor] = True
+                    stack.append(neighbor)
+                    break
+        return seen[destination]
