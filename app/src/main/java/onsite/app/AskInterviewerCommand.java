@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import onsite.app.platform.command.CommandContext;
 import onsite.app.platform.context.Feature;
 import onsite.app.platform.roundkinds.ClarifyingQuestions;
@@ -96,12 +97,15 @@ final class AskInterviewerCommand implements Runnable {
     }
 
     private static String answer(Match match, Map<Integer, Question> facts) {
-        return match.questions().stream()
-                .findFirst()
-                .map(facts::get)
-                .map(fact ->
-                        HumanFormat.oneLine(match.sure() ? fact.answer() : fact.question() + " → " + fact.answer()))
-                .map(words -> (match.sure() ? "  says    " : "  offers  ") + words)
-                .orElse("  has no answer");
+        List<Question> found = match.questions().stream().map(facts::get).toList();
+        if (found.isEmpty()) {
+            return "  has no answer";
+        }
+        if (match.sure()) {
+            return "  says    "
+                    + HumanFormat.oneLine(found.stream().map(Question::answer).collect(Collectors.joining(" ")));
+        }
+        Question likeliest = found.getFirst();
+        return "  offers  " + HumanFormat.oneLine(likeliest.question() + " → " + likeliest.answer());
     }
 }

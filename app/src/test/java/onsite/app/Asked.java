@@ -54,13 +54,13 @@ record Asked(String exercise, String words, Map<Integer, Question> questions, Se
     }
 
     private static Optional<Asked> of(String[] line, ProblemCatalog catalog) {
-        return catalog.problem(new Slug(line[0])).map(it -> of(line, ClarifyingQuestions.of(it), List.of()));
+        return catalog.problem(new Slug(line[0])).map(it -> of(line, ClarifyingQuestions.of(it)));
     }
 
-    private static Asked of(String[] line, Map<Integer, Question> questions, List<String> facts) {
+    private static Asked of(String[] line, Map<Integer, Question> questions) {
         Set<Integer> right = Stream.of(line[1].split("\\|"))
                 .filter(answer -> !answer.equals("none"))
-                .flatMap(answer -> numbers(answer, questions, facts))
+                .flatMap(answer -> numbers(answer, questions))
                 .collect(Collectors.toSet());
         if (right.isEmpty() != line[1].equals("none")) {
             throw new AssertionError(line[0] + " has no answer “" + line[1] + "”");
@@ -68,7 +68,7 @@ record Asked(String exercise, String words, Map<Integer, Question> questions, Se
         return new Asked(line[0], line[2], questions, right);
     }
 
-    private static Stream<Integer> numbers(String answer, Map<Integer, Question> questions, List<String> facts) {
+    private static Stream<Integer> numbers(String answer, Map<Integer, Question> questions) {
         if (answer.startsWith("says ")) {
             String words = answer.substring("says ".length());
             return questions.entrySet().stream()
@@ -77,9 +77,6 @@ record Asked(String exercise, String words, Map<Integer, Question> questions, Se
                     .map(Map.Entry::getKey)
                     .filter(StatementSentenceAnswers::isQuote);
         }
-        return Stream.of(
-                answer.equals("constraints")
-                        ? KeywordMatcher.CONSTRAINTS
-                        : facts.contains(answer) ? facts.indexOf(answer) : Integer.parseInt(answer));
+        return Stream.of(answer.equals("constraints") ? KeywordMatcher.CONSTRAINTS : Integer.parseInt(answer));
     }
 }

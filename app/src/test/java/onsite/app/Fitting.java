@@ -12,7 +12,8 @@ import onsite.localmodels.questions.MatchFeature;
 import onsite.localmodels.questions.QuestionMatcher;
 
 /// Fits the weights of the clues to the questions in [Asked#SEEN], prints them for `weights.txt`,
-/// and shows how they do with the held-out questions. To run it, see bench/results/listening.md.
+/// and shows how they and the current ones do with the held-out questions.
+/// To run it, see bench/results/listening.md.
 final class Fitting {
     private static final int STEPS = 1_500;
 
@@ -31,13 +32,16 @@ final class Fitting {
         }
         for (String file : Asked.HELD_OUT) {
             Tally both = new Tally();
+            Tally current = new Tally();
             Tally words = new Tally();
             for (Example each : examples(questionMatcher, List.of(file))) {
                 Asked asked = each.asked();
                 both.add(asked, MatchDecision.of(asked.words(), asked.questions(), weights.chances(each.clues())));
+                Map<Integer, Double> chances = FeatureWeights.FITTED.chances(each.clues());
+                current.add(asked, MatchDecision.of(asked.words(), asked.questions(), chances));
                 words.add(asked, KeywordMatcher.match(asked.words(), asked.questions()));
             }
-            System.out.printf("# %s%n#   words: %s%n#   both:  %s%n", file, words, both);
+            System.out.printf("# %s%n#   words:   %s%n#   current: %s%n#   refit:   %s%n", file, words, current, both);
         }
     }
 

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 /// An option's score is the weighted sum of its features, and its probability is proportional to e^score. "None of
 /// these" scores 0. This is a conditional logit model (McFadden, 1974).
 public record FeatureWeights(Map<MatchFeature, Double> byClue) {
-    static final FeatureWeights FITTED = new FeatureWeights(WordListReader.read("weights.txt").stream()
+    public static final FeatureWeights FITTED = new FeatureWeights(WordListReader.read("weights.txt").stream()
             .collect(Collectors.toMap(
                     line -> MatchFeature.valueOf(line.getKey()), line -> Double.valueOf(line.getValue()))));
 

@@ -42,7 +42,7 @@ public final class KeywordMatcher {
 
     /// The result of matching a typed question.
     ///
-    /// @param sure whether the first question is certainly the right one; then it's the only one
+    /// @param sure whether the questions certainly answer it; then there's one, or one and the constraints
     /// @param questions up to three, the likeliest first
     public record Match(boolean sure, List<Integer> questions) {
         public Match {

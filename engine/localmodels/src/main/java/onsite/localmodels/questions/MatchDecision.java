@@ -50,8 +50,19 @@ public final class MatchDecision {
             return new Match(false, List.of());
         }
         List<Integer> numbers = choices.stream().map(Choice::number).toList();
-        boolean sure = choices.getFirst().chance() >= SURE && !misleads(typed, numbers.getFirst(), questions);
-        return new Match(sure, sure ? numbers.subList(0, 1) : numbers);
+        List<Choice> answers = withConstraints(choices);
+        boolean sure = answers.stream().mapToDouble(Choice::chance).sum() >= SURE
+                && answers.stream().noneMatch(each -> misleads(typed, each.number(), questions));
+        return new Match(sure, sure ? numbers.subList(0, answers.size()) : numbers);
+    }
+
+    /// The likeliest choice. The constraints often repeat a prepared answer, and then the two split the probability.
+    /// If they're the top two, both are given.
+    private static List<Choice> withConstraints(List<Choice> choices) {
+        List<Choice> top = choices.stream().limit(2).toList();
+        boolean isSplit = top.getFirst().chance() < SURE
+                && top.stream().anyMatch(each -> each.number() == KeywordMatcher.CONSTRAINTS);
+        return isSplit ? top : top.subList(0, 1);
     }
 
     static Optional<Integer> likelyQuote(Map<Integer, Question> questions, Map<Integer, Double> chances) {

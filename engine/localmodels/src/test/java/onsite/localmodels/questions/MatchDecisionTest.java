@@ -36,6 +36,16 @@ class MatchDecisionTest {
     }
 
     @Test
+    void anAnswerThatTheConstraintsRepeatIsGivenWithThem() {
+        int constraints = KeywordMatcher.CONSTRAINTS;
+
+        assertThat(MatchDecision.of("Is nothing at all valid?", QUESTIONS, Map.of(0, 0.5, constraints, 0.4)))
+                .isEqualTo(new Match(true, List.of(0, constraints)));
+        assertThat(MatchDecision.of("Is nothing at all valid?", QUESTIONS, Map.of(0, 0.5, constraints, 0.2)))
+                .isEqualTo(new Match(false, List.of(0, constraints)));
+    }
+
+    @Test
     void anyOfThemIsNoAnswerToThisOrThat() {
         var questions = Map.of(0, new Question("Which copy do I keep?", "Any of them.", List.of()));
 
