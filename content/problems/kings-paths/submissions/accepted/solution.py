@@ -1,0 +1,9 @@
+class Solution:
+    def count_paths(self, rows: int, cols: int) -> int:
+        previous = [1] * cols  # the top row
+        for _ in range(1, rows):
+            current = [1] * cols  # The left column stays 1.
+            for col in range(1, cols):
+                current[col] = previous[col] + current[col - 1] + previous[col - 1]
+            previous = current
+        return previous[cols - 1]

@@ -1,0 +1,18 @@
+class Solution {
+    int maxMatchingSum(String first, String second) {
+        int n = second.length();
+        int[] previous = new int[n + 1];
+        for (char digit : first.toCharArray()) {
+            int[] current = new int[n + 1];
+            for (int j = 1; j <= n; j++) {
+                if (digit == second.charAt(j - 1)) { // keep both
+                    current[j] = previous[j - 1] + (digit - '0');
+                } else { // delete one
+                    current[j] = Math.max(previous[j], current[j - 1]);
+                }
+            }
+            previous = current;
+        }
+        return previous[n];
+    }
+}

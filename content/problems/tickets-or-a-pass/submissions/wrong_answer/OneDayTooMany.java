@@ -1,0 +1,13 @@
+// Wrong: lets a pass cover one day too many.
+class Solution {
+    int minFare(int[] fares, int passPrice, int passDays) {
+        int n = fares.length;
+        int[] best = new int[n + 1];
+        for (int i = n - 1; i >= 0; i--) {
+            int withTicket = fares[i] + best[i + 1];
+            int withPass = passPrice + best[Math.min(i + passDays + 1, n)];
+            best[i] = Math.min(withTicket, withPass);
+        }
+        return best[0];
+    }
+}

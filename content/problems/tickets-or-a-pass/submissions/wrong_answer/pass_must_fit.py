@@ -1,0 +1,10 @@
+# Wrong: never buys a pass that lasts beyond the final day.
+class Solution:
+    def min_fare(self, fares: list[int], pass_price: int, pass_days: int) -> int:
+        n = len(fares)
+        best = [0] * (n + 1)
+        for i in range(n - 1, -1, -1):
+            with_ticket = fares[i] + best[i + 1]
+            with_pass = pass_price + best[i + pass_days] if i + pass_days <= n else with_ticket
+            best[i] = min(with_ticket, with_pass)
+        return best[0]

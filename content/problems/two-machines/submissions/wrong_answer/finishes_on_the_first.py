@@ -1,0 +1,9 @@
+# Wrong: always runs the last step on the first machine.
+class Solution:
+    def min_time(self, first: list[int], second: list[int], move_time: int) -> int:
+        on_first = on_second = 0
+        for i in range(len(first)):
+            next_first = first[i] + min(on_first, on_second + move_time)
+            next_second = second[i] + min(on_second, on_first + move_time)
+            on_first, on_second = next_first, next_second
+        return on_first
