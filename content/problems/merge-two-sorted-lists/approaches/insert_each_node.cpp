@@ -1,0 +1,17 @@
+class Solution {
+public:
+    ListNode* mergeTwoLists(ListNode* list1, ListNode* list2) {
+        ListNode dummy(0, list1);
+        while (list2) {
+            ListNode* node = list2;
+            list2 = list2->next;
+            ListNode* before = &dummy;
+            while (before->next && before->next->val <= node->val) {
+                before = before->next;
+            }
+            node->next = before->next;
+            before->next = node;
+        }
+        return dummy.next;
+    }
+};
