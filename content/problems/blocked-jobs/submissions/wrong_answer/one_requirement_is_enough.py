@@ -1,0 +1,18 @@
+# Wrong: runs a job as soon as one of the jobs that it requires has run.
+from collections import deque
+
+
+class Solution:
+    def blocked_jobs(self, n: int, dependencies: list[list[int]]) -> list[int]:
+        unlocks = [[] for _ in range(n)]
+        indegree = [0] * n
+        for job, required in dependencies:
+            unlocks[required].append(job)
+            indegree[job] += 1
+        ready = deque(job for job in range(n) if indegree[job] == 0)
+        while ready:
+            for later in unlocks[ready.popleft()]:
+                if indegree[later] > 0:
+                    indegree[later] = 0
+                    ready.append(later)
+        return [job for job in range(n) if indegree[job] > 0]

@@ -1,0 +1,18 @@
+# Wrong: starts with only the first job that requires nothing, and never runs the others like it.
+from collections import deque
+
+
+class Solution:
+    def blocked_jobs(self, n: int, dependencies: list[list[int]]) -> list[int]:
+        unlocks = [[] for _ in range(n)]
+        indegree = [0] * n
+        for job, required in dependencies:
+            unlocks[required].append(job)
+            indegree[job] += 1
+        ready = deque([job for job in range(n) if indegree[job] == 0][:1])
+        while ready:
+            for later in unlocks[ready.popleft()]:
+                indegree[later] -= 1
+                if indegree[later] == 0:
+                    ready.append(later)
+        return [job for job in range(n) if indegree[job] > 0]

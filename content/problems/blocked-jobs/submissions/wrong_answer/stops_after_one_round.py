@@ -1,0 +1,16 @@
+# Wrong: runs only the jobs that require nothing, so the jobs that they unlock never unlock any others.
+from collections import deque
+
+
+class Solution:
+    def blocked_jobs(self, n: int, dependencies: list[list[int]]) -> list[int]:
+        unlocks = [[] for _ in range(n)]
+        indegree = [0] * n
+        for job, required in dependencies:
+            unlocks[required].append(job)
+            indegree[job] += 1
+        ready = deque(job for job in range(n) if indegree[job] == 0)
+        while ready:
+            for later in unlocks[ready.popleft()]:
+                indegree[later] -= 1
+        return [job for job in range(n) if indegree[job] > 0]

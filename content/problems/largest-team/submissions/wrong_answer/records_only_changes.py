@@ -1,0 +1,24 @@
+# Wrong: leaves out the entry for a merge within a team.
+class Solution:
+    def largest_teams(self, n: int, merges: list[list[int]]) -> list[int]:
+        parent = list(range(n))
+        size = [1] * n
+
+        def find(x: int) -> int:
+            while parent[x] != x:
+                parent[x] = parent[parent[x]]
+                x = parent[x]
+            return x
+
+        largest = 1
+        answers = []
+        for first, second in merges:
+            a, b = find(first), find(second)
+            if a != b:
+                if size[a] < size[b]:
+                    a, b = b, a
+                parent[b] = a
+                size[a] += size[b]
+                largest = max(largest, size[a])
+                answers.append(largest)
+        return answers

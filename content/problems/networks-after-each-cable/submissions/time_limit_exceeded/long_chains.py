@@ -1,0 +1,21 @@
+# Too slow: uses neither union by size nor path compression, so the trees can become long chains.
+class Solution:
+    def count_networks(self, n: int, cables: list[list[int]]) -> list[int]:
+        parent = list(range(n))
+        size = [1] * n
+
+        def find(x: int) -> int:
+            while parent[x] != x:
+                x = parent[x]
+            return x
+
+        networks = n
+        counts = []
+        for first, second in cables:
+            a, b = find(first), find(second)
+            if a != b:
+                parent[b] = a
+                size[a] += size[b]
+                networks -= 1
+            counts.append(networks)
+        return counts

@@ -1,0 +1,24 @@
+# Wrong: leaves out the entry for a cable that doesn't join two networks.
+class Solution:
+    def count_networks(self, n: int, cables: list[list[int]]) -> list[int]:
+        parent = list(range(n))
+        size = [1] * n
+
+        def find(x: int) -> int:
+            while parent[x] != x:
+                parent[x] = parent[parent[x]]
+                x = parent[x]
+            return x
+
+        networks = n
+        counts = []
+        for first, second in cables:
+            a, b = find(first), find(second)
+            if a != b:
+                if size[a] < size[b]:
+                    a, b = b, a
+                parent[b] = a
+                size[a] += size[b]
+                networks -= 1
+                counts.append(networks)
+        return counts

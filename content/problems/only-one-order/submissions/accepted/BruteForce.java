@@ -1,0 +1,26 @@
+import java.util.ArrayList;
+import java.util.List;
+
+/// Checks all dependencies before each step, to find the jobs that are ready.
+class Solution {
+    boolean hasOnlyOneOrder(int n, int[][] dependencies) {
+        boolean[] done = new boolean[n];
+        for (int step = 0; step < n; step++) {
+            boolean[] waiting = new boolean[n];
+            for (int[] pair : dependencies) {
+                waiting[pair[0]] |= !done[pair[1]];
+            }
+            List<Integer> ready = new ArrayList<>();
+            for (int job = 0; job < n; job++) {
+                if (!done[job] && !waiting[job]) {
+                    ready.add(job);
+                }
+            }
+            if (ready.size() > 1) {
+                return false;
+            }
+            done[ready.getFirst()] = true;
+        }
+        return true;
+    }
+}

@@ -1,0 +1,23 @@
+# Wrong: links the two towns of a road instead of their groups' roots, which can split a group.
+CHECK = 1
+
+
+class Solution:
+    def answer_checks(self, n: int, events: list[list[int]]) -> list[bool]:
+        parent = list(range(n))
+        size = [1] * n
+
+        def find(x: int) -> int:
+            while parent[x] != x:
+                parent[x] = parent[parent[x]]
+                x = parent[x]
+            return x
+
+        answers = []
+        for kind, first, second in events:
+            a, b = find(first), find(second)
+            if kind == CHECK:
+                answers.append(a == b)
+            elif a != b:
+                parent[first] = second
+        return answers
