@@ -1,0 +1,11 @@
+from math import inf
+
+
+class Solution:
+    def delivery_costs(self, n: int, roads: list[list[int]], start: int) -> list[int]:
+        best = [inf] * n
+        best[start] = 0
+        for _ in range(n - 1):
+            for a, b, cost in roads:
+                best[b] = min(best[b], best[a] + cost)
+        return [-1 if total == inf else total for total in best]
