@@ -1,0 +1,22 @@
+class Solution {
+public:
+    int numDecodings(string s) {
+        return ways(s, 0);
+    }
+
+private:
+    // The number of ways to decode the digits from index i on.
+    static int ways(const string& s, int i) {
+        if (i == ssize(s)) {
+            return 1;
+        }
+        if (s[i] == '0') {
+            return 0;
+        }
+        int count = ways(s, i + 1);
+        if (i + 1 < ssize(s) && stoi(s.substr(i, 2)) <= 26) {
+            count += ways(s, i + 2);
+        }
+        return count;
+    }
+};

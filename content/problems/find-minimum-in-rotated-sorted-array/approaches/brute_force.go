@@ -1,0 +1,7 @@
+package solution
+
+import "slices"
+
+func findMin(nums []int) int {
+	return slices.Min(nums)
+}
