@@ -1,0 +1,14 @@
+class Solution {
+    int rob(int[] nums) {
+        int n = nums.length;
+        return n == 1 ? nums[0] : Math.max(best(nums, 0, n - 1), best(nums, 1, n));
+    }
+
+    /// The best total for the houses from `i` to `end - 1`, if they stood in a line.
+    private static int best(int[] nums, int i, int end) {
+        if (i >= end) {
+            return 0;
+        }
+        return Math.max(best(nums, i + 1, end), nums[i] + best(nums, i + 2, end));
+    }
+}
