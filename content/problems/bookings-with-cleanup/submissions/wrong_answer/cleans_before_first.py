@@ -1,0 +1,9 @@
+# Wrong: rejects requests that start before time `cleanup`, though the room is ready from time 0.
+class Solution:
+    def max_bookings(self, requests: list[list[int]], cleanup: int) -> int:
+        ready_at = accepted = 0
+        for start, end in sorted(requests, key=lambda request: request[1]):
+            if start >= ready_at + cleanup:
+                accepted += 1
+                ready_at = end
+        return accepted

@@ -1,0 +1,9 @@
+# Wrong: accepts the request that starts first, even if it blocks several others.
+class Solution:
+    def max_bookings(self, requests: list[list[int]], cleanup: int) -> int:
+        ready_at = accepted = 0
+        for start, end in sorted(requests, key=lambda request: request[0]):
+            if start >= ready_at:
+                accepted += 1
+                ready_at = end + cleanup
+        return accepted

@@ -1,0 +1,9 @@
+# Wrong: lets a rejected request block the room, too.
+class Solution:
+    def max_bookings(self, requests: list[list[int]], cleanup: int) -> int:
+        ready_at = accepted = 0
+        for start, end in sorted(requests, key=lambda request: request[1]):
+            if start >= ready_at:
+                accepted += 1
+            ready_at = end + cleanup
+        return accepted

@@ -1,0 +1,8 @@
+# Wrong: misses the group of the `k` highest ratings.
+class Solution:
+    def smallest_spread(self, ratings: list[int], k: int) -> int:
+        ratings.sort()
+        best = ratings[-1] - ratings[0]
+        for i in range(len(ratings) - k):
+            best = min(best, ratings[i + k - 1] - ratings[i])
+        return best

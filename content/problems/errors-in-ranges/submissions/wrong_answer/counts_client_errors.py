@@ -1,0 +1,7 @@
+# Wrong: counts the codes from 400 to 499, too.
+class Solution:
+    def count_errors(self, codes: list[int], queries: list[list[int]]) -> list[int]:
+        before = [0]
+        for code in codes:
+            before.append(before[-1] + (1 if code >= 400 else 0))
+        return [before[last + 1] - before[first] for first, last in queries]

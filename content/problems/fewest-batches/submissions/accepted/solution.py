@@ -1,0 +1,10 @@
+class Solution:
+    def fewest_batches(self, sizes: list[int], limit: int) -> int:
+        batches = 1
+        used = 0
+        for size in sizes:
+            if used + size > limit:
+                batches += 1
+                used = 0
+            used += size
+        return batches

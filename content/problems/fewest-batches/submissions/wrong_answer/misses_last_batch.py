@@ -1,0 +1,11 @@
+# Wrong: returns one batch too few.
+class Solution:
+    def fewest_batches(self, sizes: list[int], limit: int) -> int:
+        batches = 0
+        used = 0
+        for size in sizes:
+            if used + size > limit:
+                batches += 1
+                used = 0
+            used += size
+        return batches

@@ -1,0 +1,11 @@
+# Wrong: returns the cheapest earlier day instead of the most recent cheaper one.
+class Solution:
+    def last_cheaper_day(self, prices: list[int]) -> list[int]:
+        result = []
+        candidates = []
+        for day, price in enumerate(prices):
+            while candidates and prices[candidates[-1]] >= price:
+                candidates.pop()
+            result.append(candidates[0] if candidates else -1)
+            candidates.append(day)
+        return result

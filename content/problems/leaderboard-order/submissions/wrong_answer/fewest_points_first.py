@@ -1,0 +1,5 @@
+# Wrong: ranks players with fewer points higher.
+class Solution:
+    def leaderboard(self, points: list[int], seconds: list[int]) -> list[int]:
+        players = range(len(points))
+        return sorted(players, key=lambda i: (points[i], seconds[i], i))

@@ -1,0 +1,5 @@
+# Wrong: ignores the time when the points are equal.
+class Solution:
+    def leaderboard(self, points: list[int], seconds: list[int]) -> list[int]:
+        players = range(len(points))
+        return sorted(players, key=lambda i: (-points[i], i))

@@ -1,0 +1,5 @@
+# Wrong: ranks the slower player higher when the points are equal.
+class Solution:
+    def leaderboard(self, points: list[int], seconds: list[int]) -> list[int]:
+        players = range(len(points))
+        return sorted(players, key=lambda i: (-points[i], -seconds[i], i))

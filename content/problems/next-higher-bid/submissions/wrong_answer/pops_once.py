@@ -1,0 +1,10 @@
+# Wrong: lets each bid be the answer only for the bid right before it.
+class Solution:
+    def next_higher(self, bids: list[int]) -> list[int]:
+        result = [-1] * len(bids)
+        waiting = []
+        for i, bid in enumerate(bids):
+            if waiting and bids[waiting[-1]] < bid:
+                result[waiting.pop()] = bid
+            waiting.append(i)
+        return result

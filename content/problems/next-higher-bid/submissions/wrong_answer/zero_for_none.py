@@ -1,0 +1,10 @@
+# Wrong: uses 0 instead of -1 when no later bid is higher.
+class Solution:
+    def next_higher(self, bids: list[int]) -> list[int]:
+        result = [0] * len(bids)
+        waiting = []
+        for i, bid in enumerate(bids):
+            while waiting and bids[waiting[-1]] < bid:
+                result[waiting.pop()] = bid
+            waiting.append(i)
+        return result
