@@ -1,0 +1,14 @@
+function lengthOfLIS(nums: number[]): number {
+  // The length of the longest increasing subsequence that ends at index i.
+  function length(i: number): number {
+    let before = 0;
+    for (let j = 0; j < i; j++) {
+      if (nums[j] < nums[i]) before = Math.max(before, length(j));
+    }
+    return 1 + before;
+  }
+
+  let longest = 0;
+  for (let i = 0; i < nums.length; i++) longest = Math.max(longest, length(i));
+  return longest;
+}
