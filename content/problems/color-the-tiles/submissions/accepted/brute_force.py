@@ -1,0 +1,11 @@
+from itertools import pairwise, product
+
+
+class Solution:
+    def color_tiles(self, tiles: str) -> list[str]:
+        options = ["rgb" if tile == "?" else tile for tile in tiles]
+        found = []
+        for row in product(*options):
+            if all(left != right for left, right in pairwise(row)):
+                found.append("".join(row))
+        return found
