@@ -1,0 +1,12 @@
+class Solution {
+    boolean canFill(int[] packs, int order) {
+        boolean[] reachable = new boolean[order + 1];
+        reachable[0] = true;
+        for (int size : packs) {
+            for (int total = size; total <= order; total++) { // upward: reuse the size
+                reachable[total] = reachable[total] || reachable[total - size];
+            }
+        }
+        return reachable[order];
+    }
+}
