@@ -1,0 +1,15 @@
+# Wrong: counts a jump past the last position as a crossing.
+class Solution:
+    def can_cross(self, river: list[int], short_jump: int, long_jump: int) -> bool:
+        memo = {}
+
+        def crosses(i: int) -> bool:
+            if i < len(river) and river[i] == 0:
+                return False
+            if i >= len(river) - 1:
+                return True
+            if i not in memo:
+                memo[i] = crosses(i + short_jump) or crosses(i + long_jump)
+            return memo[i]
+
+        return crosses(0)
