@@ -1,5 +1,6 @@
 # These stories are invented, and so are the people, companies and numbers in them.
 # Each is told twice, weakly and then well. The passages in `differences` must match their telling exactly.
+# `levels` answers the hardest question of the theme at three levels.
 stories:
   - id: disagreement
     name: A disagreement
@@ -42,6 +43,41 @@ stories:
         weak: We kept reservations in Postgres, and it's been fine ever since.
         strong: We sold ninety thousand tickets with no outage and no double bookings, and he asked me to review his next design.
         why: There's now evidence that the decision held up, and that he still wanted to work with you.
+    levels:
+      asks: >-
+        Tell me about a disagreement that you lost. What did you do next?
+      mid:
+        answer: >-
+          I wanted to use a library for recurring appointments, and my tech lead wanted to write our own, since we only needed
+          weekly ones. I was worried about daylight saving time, so I showed her two dates that our prototype got wrong. She agreed
+          that they were bugs, but she'd been burned by that library's upgrades, and she stuck with her decision. So I offered to
+          write it, and turned my two dates into the first tests. It came to about two hundred lines, and it's been through two
+          clock changes without a ticket. Honestly, I'd overestimated how hard it would be.
+        shows: >-
+          It argues with evidence and then commits without a grudge, but the stakes are one feature, and nobody else has to be
+          brought along.
+      senior:
+        answer: >-
+          My manager wanted to move all our customers to the new billing system in one weekend, and I wanted to do it in stages. I
+          wrote up both plans. He chose the weekend, because running two systems meant that finance would close the books twice for
+          months. That was a real cost, and I'd left it out. Two of my teammates wanted to keep fighting, and I told them that we'd
+          been heard and it was settled. I did ask for a rehearsal, and for a time on Sunday when we'd roll back if the totals
+          didn't match. The rehearsal turned up four hundred accounts with the wrong tax rate. We fixed those, and the weekend went
+          fine.
+        shows: >-
+          The speaker brings a team along with a decision that they opposed, and turns their objection into a safeguard that helps
+          it succeed.
+      staff:
+        answer: >-
+          Our CTO wanted a second cloud provider, to win a bank as a customer. I estimated a year's work for six teams, and argued
+          for a second region instead. She told me that the bank's auditors wouldn't accept that, and the deal was a fifth of next
+          year's revenue. I still thought we'd regret it, and I told her so once. Then I presented the plan to the six leads myself,
+          because they all knew I'd opposed it. I also sat down with the auditors, and it turned out that they only cared about
+          payments. So two teams moved, and four kept their roadmaps. We signed the bank, and it does cost more to run. But I'd
+          priced the work without ever asking what the deal was worth.
+        shows: >-
+          The decision belongs to the whole company. The speaker backs it in front of other leaders, shrinks it to what the business
+          needs, and names what their own argument missed.
 
   - id: mistake
     name: A mistake
@@ -86,6 +122,39 @@ stories:
         weak: it taught me to be more careful with production data
         strong: I don't run a bulk delete anymore until I've done a dry run and someone else has checked the count.
         why: Anyone can promise to be careful. This is a specific habit that would have prevented the mistake.
+    levels:
+      asks: >-
+        Tell me about a mistake that you can't put down to bad luck. Where was your judgment wrong?
+      mid:
+        answer: >-
+          I added an index to our orders table in the middle of the afternoon. It took two seconds in staging, so I didn't bother to
+          ask how big the table was in production. It blocked writes, and checkout was down for eleven minutes. When the alert
+          fired, I said in the channel that it was my migration, and canceled it. That evening, I built the index concurrently, with
+          a teammate watching. I wrote the postmortem, and gave support a list of the ninety customers whose orders had failed. Now
+          I try every migration on a full-size copy first, and check which locks it takes.
+        shows: >-
+          It owns the mistake at once and ends with a specific habit, but the lesson only protects the speaker's own changes.
+      senior:
+        answer: >-
+          I led a rewrite of our invoicing, and I decided not to run the old and new code side by side, to save two weeks. A junior
+          engineer asked about that, and I told her our tests were enough. We overbilled eight hundred customers, because of a
+          discount that none of the tests covered. I told my director that it was my call, stopped the next run, and split the team
+          between refunds and the fix. Everyone had their money back in four days. In the postmortem, I said that she'd raised it
+          and I'd waved her off. Every billing change now runs side by side for a full cycle, and that's caught three bugs since.
+        shows: >-
+          The mistake is a decision made for a team. The speaker leads the recovery, credits the person they overruled, and changes
+          how the team ships.
+      staff:
+        answer: >-
+          I talked five teams into moving to an event platform that I'd designed. I'd piloted it with the one team that already
+          liked the idea. Six months in, the other four were shipping more slowly, and I spent another quarter telling myself that
+          they needed training. That was the worse mistake. When I finally sat with them, I saw that they needed immediate answers,
+          and I'd made everything asynchronous. I told our VP that I'd cost us about three engineer-years, and recommended that we
+          stop. One team kept it, and I led the move back for the rest, which took two months. Since then, any proposal that affects
+          several teams needs a skeptical pilot team, and agreed criteria for dropping it. We've dropped two that way.
+        shows: >-
+          The mistake is a direction that several teams followed, and no alert would have revealed it. The speaker prices it, ends
+          their own project, and changes how such bets are made.
 
   - id: leading-a-project
     name: Leading a project
@@ -127,6 +196,41 @@ stories:
       - name: Lesson
         strong: On every migration since, I've scheduled the heaviest user early, while there's still time for surprises.
         why: The project changed how you plan, so the interviewer can expect you to repeat the success.
+    levels:
+      asks: >-
+        Tell me about a project you led that went off track. How did you find out, and what did you do?
+      mid:
+        answer: >-
+          I led our new data export, with one other engineer, and we had six weeks. In week three, I tried it on our biggest
+          customer's account, and it ran out of memory. I'd designed it to build the whole file at once. I told my manager that day
+          that we'd need another week, and why. I rewrote it to stream the rows, and asked my teammate to take over the download
+          page so that it wouldn't slip, too. We shipped in week seven, and that customer's export now takes four minutes. These
+          days, I test with the biggest account in the first week.
+        shows: >-
+          It finds the problem, reports it early and replans, but the project is small, and everything it needs is within the
+          speaker's control.
+      senior:
+        answer: >-
+          I was leading five engineers on a new returns flow. Every status update was green, but after a month, I asked for a demo,
+          and we couldn't get one return all the way through. I'd split the work by layer, and everyone was building against a mock
+          of the warehouse API, which that team hadn't even scheduled. So I stopped the feature work and met with their lead. He
+          couldn't spare anyone, but he'd review our code, so I lent him one of my engineers. The rest of us got the simplest return
+          working, and added a case each week. I gave product a new date, three weeks later, and we hit it. Refunds went from nine
+          days to three.
+        shows: >-
+          The speaker looks past the status reports, reorganizes other people's work, and resolves a dependency on a team that they
+          don't control.
+      staff:
+        answer: >-
+          I was leading the move out of our data center, with eleven teams and a year left on the lease. After four months, we'd
+          moved a tenth of the services. I talked to every lead, and nobody was stuck on anything technical. They were all measured
+          on features, so going last was the smart move. I showed our VP what extending the lease would cost, and she put the move
+          in each director's goals. Then I made it cheaper. We found forty services that we could simply turn off, and I dropped my
+          own requirement that everything move to containers first. I asked three senior engineers to each run a wave, and I only
+          took the disputes. We were out with five weeks to spare.
+        shows: >-
+          The cause is in the organization's incentives, so the speaker changes those, removes work, and leads through other
+          leaders.
 
   - id: ambiguity
     name: Unclear requirements
@@ -171,6 +275,41 @@ stories:
         weak: customers were happy with where we ended up
         strong: Calls about late trucks dropped by more than half, and both customers renewed.
         why: Someone else could check both facts, and they show that you solved the right problem.
+    levels:
+      asks: >-
+        Tell me about a time you had to commit before you had the facts. What if you'd been wrong?
+      mid:
+        answer: >-
+          I got a ticket that just said "let users archive projects," and our product manager was away for two weeks. I couldn't
+          tell whether archived meant hidden or read-only. I read the twelve customer requests behind it, and ten were about a
+          cluttered sidebar. So I went with hidden, wrote that assumption in the ticket, and checked it with our designer. I put it
+          behind a flag, and didn't touch permissions, so being wrong would've cost about two days. When she got back, she changed
+          one label and shipped it. About a third of our accounts used it in the first month.
+        shows: >-
+          It looks for evidence and keeps the choice cheap to reverse, but somebody else had already decided which problem to solve.
+      senior:
+        answer: >-
+          We had a quarter to build usage-based billing, and leadership hadn't decided what we'd charge for. I had four engineers
+          who couldn't just wait. So I sorted the decisions by which ones we could undo. We could change a price any time, but we
+          could never bill for usage that we hadn't recorded. I had the team start recording all three candidates right away, and
+          told our director that we'd need an answer by week eight. I was betting on API calls, and I was wrong. When I ran a month
+          of our data through each option, that one tripled some small customers' bills. They chose storage instead. We threw away a
+          week's work, and launched on time.
+        shows: >-
+          The speaker separates what can be undone from what can't, keeps a team moving, and produces the evidence that settles the
+          question.
+      staff:
+        answer: >-
+          Our CEO said that we needed to be "ready for Europe," and three teams had each started on their own idea of that. One was
+          planning a complete second deployment, about eighteen months of work. Nobody knew what customers would demand. I went
+          through twenty lost deals with sales and our lawyer, and fifteen had only asked where their documents were stored. So I
+          proposed that we move just the documents, and wrote down who we'd be turning away: mostly governments. If those reached a
+          quarter of our European pipeline, we'd reconsider. As insurance, I had every team tag its data by region. The CEO signed
+          off, two of the projects stopped, and we shipped in five months. We've lost two government deals, and I'd still make that
+          trade.
+        shows: >-
+          The speaker defines the problem for several teams, says which business the company will give up, and names the signal that
+          would reverse the decision.
 
   - id: tight-deadline
     name: A tight deadline
@@ -213,6 +352,41 @@ stories:
         weak: I think I do some of my best work under pressure
         strong: These days, I get everyone to agree on a cut list at kickoff, before anyone's panicking.
         why: The interviewer can write down that you plan to avoid the next crunch, not just survive it.
+    levels:
+      asks: >-
+        Tell me about a time you couldn't deliver everything by the date. What did you cut, and who did you have to tell?
+      mid:
+        answer: >-
+          I was building a reporting page for a customer's training day. With two weeks to go, I listed what was left, and it came
+          to three weeks of work. I went to my product manager that morning with two options: drop the scheduled emails, or drop the
+          custom filters. I suggested the emails, since people could still download the report themselves. She checked with the
+          customer, and they were fine with that. I kept the tests on the totals, because wrong numbers would've been worse than no
+          page. It was ready the day before the training, and I shipped the emails a week later.
+        shows: >-
+          It raises the gap early and brings options, but leaves the decision and the hard conversation to somebody else.
+      senior:
+        answer: >-
+          We'd promised a retailer digital gift cards by Black Friday, and in October, our payment vendor slipped by a month. I had
+          five engineers, and the only way to finish everything was to skip the load test. I wouldn't do that for the busiest day of
+          the year. So I proposed that we sell cards in November, and only start redeeming them in mid-December, since the
+          retailer's own data showed that few paper ones got used before Christmas. Our account manager dreaded that call, so I
+          joined her and explained it myself. The retailer agreed, as long as each card showed the date. We sold forty thousand that
+          weekend, and redemption shipped on December tenth, with nobody working nights.
+        shows: >-
+          The speaker makes the cut for a whole team, bases it on how the product is used, says what isn't negotiable, and faces the
+          customer.
+      staff:
+        answer: >-
+          We had a tax regulation and our annual product launch landing in the same month, and seven teams had each said yes to
+          both. When I laid their plans side by side, everything went through the same three ledger engineers, who were booked twice
+          over. No team could fix that by trimming its own list. I told the executives that only one could be on time. Missing the
+          regulation meant that we couldn't invoice in our second-largest market, so I recommended moving the launch's main feature
+          by a quarter. The head of marketing was furious, and I worked with her on a preview that didn't need the ledger. We were
+          compliant two weeks early, and the feature shipped that spring. Now we check shared teams' capacity before announcing
+          dates.
+        shows: >-
+          The speaker finds a conflict that no single team can see, gets executives to choose between two commitments, and fixes the
+          planning that caused it.
 
   - id: hard-problem
     name: A hard technical problem
@@ -255,6 +429,40 @@ stories:
         weak: that took care of it
         strong: The check's still running, and it hasn't found a missing order in six months.
         why: The interviewer can write down how you know that it's fixed, and that you'd notice if it came back.
+    levels:
+      asks: >-
+        Tell me about a hard problem where your first explanation was wrong. How did you know when you'd found the real cause?
+      mid:
+        answer: >-
+          One of our services ran out of memory every few days. I was sure it was the cache, so I capped its size, and three days
+          later, it crashed again. This time I took two heap dumps, an hour apart, and compared them. What was growing was a list of
+          listeners. We added one for each request, and only removed it if the request succeeded. I wrote a test that sent ten
+          thousand failing requests, and watched the memory climb. With my fix, it stayed flat. The service hasn't crashed in the
+          six months since, and now I measure before I change anything.
+        shows: >-
+          It goes from a guess to a measurement and proves the fix, but the problem stays inside one service.
+      senior:
+        answer: >-
+          About one checkout in two hundred took an extra five seconds, and I blamed the database. I'd had two engineers tuning
+          queries for a week before I plotted the delays. They were all almost exactly five seconds, and slow queries aren't that
+          tidy. Something was timing out. I called off the tuning, and we captured packets, which showed DNS lookups getting dropped
+          on busy hosts. Five seconds was the resolver's timeout. To be sure, I changed it to two on one host, and the spike moved
+          to two. Then I worked with the platform team to put a DNS cache on every host. The slow checkouts disappeared, and so did
+          the same spike in two other services.
+        shows: >-
+          The speaker redirects a team when the evidence changes, tests the cause with a prediction that could fail, and follows it
+          into another team's system.
+      staff:
+        answer: >-
+          We had five big outages in a year, each with a different root cause. I thought that we were shipping carelessly, and
+          pushed for stricter reviews. Then we had a sixth. So I reread all the timelines together. Every trigger was gone within
+          minutes, but we'd stayed down for an hour. Three layers, owned by three teams, each made three attempts, so one failing
+          request became twenty-seven. I reproduced that in a load test, and with retries in just one layer, it recovered in
+          seconds. Nobody wanted to give up their own retries, so I had each lead run the test. We agreed on one policy, the
+          platform team built it into our client, and I withdrew my review rule. The next database failover cost us ninety seconds.
+        shows: >-
+          The problem only shows up across incidents and teams. The speaker finds the pattern, gets its owners to agree on one fix,
+          and removes their own earlier remedy.
 
   - id: ownership
     name: Going beyond your job
@@ -293,6 +501,40 @@ stories:
         weak: Support was really appreciative, and they got a lot fewer tickets after that.
         strong: roster tickets went from about nine hundred to seventy, and we didn't lose a single district over it. The accounts team has run it without me ever since.
         why: The interviewer has a before and after, and knows that the fix doesn't depend on you.
+    levels:
+      asks: >-
+        Tell me about something you took on that wasn't your job. What did you drop to do it, and who owns it now?
+      mid:
+        answer: >-
+          Our team's build failed about one time in four, and everybody just reran it. I went through a month of failures, and most
+          came from six tests that shared a database. I asked my manager for three days, and we agreed to push my settings page to
+          the next sprint. I gave each test its own data, and failures dropped to about one in fifty. Then I showed the team what
+          had caused it, and added a note to our testing guide. I guess I still own it. When a test gets flaky, people usually come
+          to me, and I pair with them on it.
+        shows: >-
+          It measures the problem and agrees on the time with a manager, but the fix still depends on the speaker.
+      senior:
+        answer: >-
+          While I was debugging something else, I noticed that deleted accounts were still in our analytics warehouse. We'd promised
+          customers that their data would be gone in thirty days. The accounts team thought the data team handled it, and vice
+          versa. I counted eleven thousand accounts, and told my manager and our lawyer that day. To free up a month, I handed my
+          search project to a teammate who wanted to lead one, and it slipped two weeks. I got an engineer from each team, and we
+          cleared the backlog and built a daily check. Before we started, I'd had both managers agree on who'd get that alert. It's
+          the data team, and they've handled it twice without me.
+        shows: >-
+          The speaker closes a gap between two teams, accepts a real cost to their own project, and arranges an owner before the
+          work starts.
+      staff:
+        answer: >-
+          After an expired certificate took down our login, I checked how many of our services had no owner. It was thirty out of
+          two hundred, mostly left over from reorganizations. I could've adopted the worst few, but the next reorg would've made
+          more. I told my VP that I wanted to postpone my storage redesign by a quarter, and showed her that those thirty had caused
+          nearly half of our downtime. We turned off twelve. For the other eighteen, I negotiated with four directors, and got each
+          team time for cleanup before it took the pager. I didn't keep any myself. Now a reorg isn't approved until every service
+          has a team, and the head of operations runs that check. We've had two reorgs since, and nothing's been orphaned.
+        shows: >-
+          The speaker fixes the reason that things end up without an owner, weighs that against their own roadmap, and leaves a
+          process that somebody else runs.
 
   - id: mentoring
     name: Mentoring and feedback
@@ -336,3 +578,37 @@ stories:
         weak: Over time, I definitely saw a lot of growth.
         strong: our typical review went from four days to one, and both juniors were asking for her by name. She made senior last spring.
         why: Your impression becomes three facts that someone else could confirm.
+    levels:
+      asks: >-
+        Tell me about a time you were helping someone grow, and it wasn't working. What did you change?
+      mid:
+        answer: >-
+          I was the onboarding buddy for a new grad, and after two months, he was still bringing me every error. I realized that I
+          was the reason. Whenever he asked, I'd take the keyboard and fix it. I told him that, and we agreed that he'd try for half
+          an hour first, and then show me what he'd ruled out. When we paired, he typed, and I only asked questions. It was slower
+          for a few weeks. But he went from five questions a day to about one, and that spring, he tracked down a production bug
+          while I was on vacation.
+        shows: >-
+          It sees the speaker's own part in the problem and changes it, but the help is with everyday tasks, and the person came
+          asking for it.
+      senior:
+        answer: >-
+          An engineer on my team wanted to make senior, so I gave her a project to design. I left detailed comments on three drafts,
+          and each one got longer and less decisive. When I asked what was going on, she said she was trying to guess what I wanted.
+          So I stopped commenting. I told her plainly that making the call was the skill she was missing, and that I'd only step in
+          if we could lose data. She picked a queue that I wouldn't have, and I backed her in the review. It cost us a week later
+          on, and she fixed that herself. She led the next project without me, and was promoted within the year.
+        shows: >-
+          The speaker finds what stands between somebody and the next level, says it to them directly, and hands over a real
+          decision with a limit on the risk.
+      staff:
+        answer: >-
+          I was mentoring five senior engineers on different teams, and after a year, none of them was any closer to staff. Their
+          reviews all said "needs cross-team impact." So I looked at who'd led our last eight cross-team projects, and I'd led six.
+          They didn't need more advice from me. I asked the directors to stop sending me those projects by default, and we started
+          listing them openly each quarter, with a sponsor for each. I gave up the API redesign, which I'd really wanted, and when
+          people went around the new lead to me, I sent them back. It ran a month late, and I answered for that. Two of the five
+          have made staff, and they're both sponsors now. One found out that he'd rather manage.
+        shows: >-
+          The obstacle is how the organization hands out opportunities. The speaker changes that, gives up their own share, and
+          develops people who go on to develop others.

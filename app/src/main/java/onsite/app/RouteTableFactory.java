@@ -108,6 +108,7 @@ import onsite.app.study.lists.SearchPages;
 import onsite.app.study.lists.TickRoutes;
 import onsite.app.study.plan.NextStepRecommender;
 import onsite.app.study.plan.OnboardingPages;
+import onsite.app.study.plan.PlacementPages;
 import onsite.app.study.plan.PlanPages;
 import onsite.app.study.plan.StudyPlanService;
 import onsite.app.study.plan.TodayPages;
@@ -241,6 +242,7 @@ record RouteTableFactory(
                 new MonitoringRoutes(registry, submissions),
                 new OnboardingPages(app, plans, assigned),
                 new TodayPages(app, plans, lists, assigned, shared::whenOpen),
+                new PlacementPages(app, plans),
                 new PlanPages(app, plans, lists),
                 new ListPages(app, systems::runningSlug),
                 new SearchPages(app),

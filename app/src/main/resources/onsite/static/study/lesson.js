@@ -4,12 +4,16 @@ import "../story.js";
 
 colorAll();
 
-for (const form of /** @type {NodeListOf<HTMLFormElement>} */ (document.querySelectorAll("form.watched-run"))) {
-  /** @type {(() => Promise<void>) | undefined} */
-  let record;
-  form.addEventListener("submit", async (event) => {
-    event.preventDefault();
-    const { makeWatch } = await import("../debugger/watch.js");
-    await (record ??= makeWatch(form))();
-  });
-}
+/** @type {WeakMap<HTMLFormElement, () => Promise<void>>} */
+const recorders = new WeakMap();
+
+// A prediction replaces the parts of the page below it, so their forms are new.
+document.addEventListener("submit", async (event) => {
+  const form = event.target;
+  if (!(form instanceof HTMLFormElement) || !form.matches(".watched-run")) return;
+  event.preventDefault();
+  const { makeWatch } = await import("../debugger/watch.js");
+  const record = recorders.get(form) ?? makeWatch(form);
+  recorders.set(form, record);
+  await record();
+});

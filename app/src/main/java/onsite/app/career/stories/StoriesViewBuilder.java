@@ -11,7 +11,7 @@ import onsite.app.platform.answers.StoryFeedbackView;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.practice.PracticeSnapshot;
-import onsite.app.platform.practice.SelfRatingService;
+import onsite.app.platform.practice.ReviewDates;
 import onsite.app.platform.store.Journal;
 import onsite.app.platform.store.JournalEntry;
 import onsite.career.story.Story;
@@ -25,6 +25,7 @@ final class StoriesViewBuilder {
     private final AppContext app;
     private final Journal journal;
     private final Level level;
+    private final ReviewDates dates;
     private final List<JournalEntry<Story>> all;
     private final StoryTopics topics;
     private final StoryTopicCoverage coverage;
@@ -32,6 +33,7 @@ final class StoriesViewBuilder {
 
     StoriesViewBuilder(AppContext app, UserContext user) {
         this.app = app;
+        this.dates = user.practice().reviewDates();
         journal = user.journal();
         level = user.level();
         all = journal.entries(StoryEntries.KIND).current().stream()
@@ -108,7 +110,7 @@ final class StoriesViewBuilder {
                 coverage.uses(saved.body()),
                 remembered
                         .of(StoriesFeature.id(saved))
-                        .map(known -> SelfRatingService.state(known, app.now(), app.zone()))
+                        .map(dates::standing)
                         .orElse(""),
                 StoryFeedbackView.of(saved.body()),
                 new StorySubjects(app).of(saved, level).map(subject -> subject.view(journal)));

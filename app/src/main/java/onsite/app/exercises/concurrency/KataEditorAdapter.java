@@ -48,7 +48,7 @@ final class KataEditorAdapter implements EditorAdapter<Kata> {
                 ? Optional.of(KataQuestion.of(request.app().understanding(), kata, typed))
                 : Optional.empty();
         Optional<Lesson> lesson = request.attempt().round().isEmpty()
-                ? request.app().lessons(request.user()).catalog().find(LESSON)
+                ? request.user().lessons().catalog().find(LESSON)
                 : Optional.empty();
         return request.part(
                 "exercises/concurrency/statement", new KataView(kata, KataStatement.passages(kata), question, lesson));

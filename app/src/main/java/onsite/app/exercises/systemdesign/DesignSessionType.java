@@ -110,7 +110,7 @@ record DesignSessionType(AppContext app, Function<Slug, DesignInterview> intervi
                 pasted.isPresent() ? "" : ScaleRandomizer.text(ScaleRandomizer.draw(interview, level, last, seed));
 
         String slug = interview.slug().text();
-        LessonProgress lessons = app.lessons(user);
+        LessonProgress lessons = user.lessons();
         boolean hasReadFirst = sessions.all().noneMatch(each -> each.state().isOver())
                 && lessons.catalog()
                         .worked(interview.slug())
@@ -208,7 +208,7 @@ record DesignSessionType(AppContext app, Function<Slug, DesignInterview> intervi
         boolean roundContinues = round(user, session.state().mockRound())
                 .filter(it -> !it.ended())
                 .isPresent();
-        var view = DesignDebrief.of(session, onward, app.lessons(user), parts, roundContinues);
+        var view = DesignDebrief.of(session, onward, user.lessons(), parts, roundContinues);
         app.show(request, "exercises/systemdesign/debrief", title, Section.MOCK, view);
     }
 }

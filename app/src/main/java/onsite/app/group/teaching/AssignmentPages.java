@@ -26,6 +26,7 @@ import onsite.career.application.DateLabels;
 import onsite.coach.memory.StudyDay;
 import onsite.coach.plan.InterviewTarget;
 import onsite.coach.plan.InterviewTargetValidator;
+import onsite.coach.plan.StudyTime;
 import onsite.exercise.text.HumanFormat;
 
 /// Routes for members' assignments: a section of Today, and a page that shows what teachers see of them.
@@ -153,7 +154,7 @@ public final class AssignmentPages implements Routes {
                 plan.company(),
                 plan.level(),
                 assignment.due(),
-                before.map(StoredInterviewTarget::minutesADay).orElse(plan.minutesADay()),
+                plan.minutesADay(),
                 before.map(StoredInterviewTarget::daysOff).orElseGet(TreeSet::new),
                 before.map(StoredInterviewTarget::datesOff).orElseGet(TreeSet::new),
                 before.map(StoredInterviewTarget::languages).orElseGet(TreeSet::new),
@@ -163,7 +164,8 @@ public final class AssignmentPages implements Routes {
                 plan.list(),
                 Optional.empty(),
                 List.of(),
-                Optional.of(details));
+                Optional.of(details))
+.withTime(before.map(StoredInterviewTarget::time).orElse(StudyTime.of(plan.minutesADay())));
         // The member is asked first, so this may take the place of their own plan. Their applications keep their dates.
         return before.map(own -> target.replacing(own, course.today()))
                 .filter(kept -> kept.others().isEmpty())
@@ -175,7 +177,7 @@ public final class AssignmentPages implements Routes {
                 Optional.empty(),
                 stored.level(),
                 stored.date(),
-                stored.minutesADay(),
+                stored.time(),
                 stored.daysOff(),
                 stored.datesOff(),
                 stored.languages(),

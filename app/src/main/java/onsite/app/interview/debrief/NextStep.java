@@ -50,7 +50,7 @@ final class NextStep {
     NextStep(MockUserContext mock, RoundState round) {
         this.mock = mock;
         this.round = round;
-        lessons = mock.app().lessons(mock.user());
+        lessons = mock.user().lessons();
     }
 
     /// An unseen exercise from the lesson that teaches it; or else another round of the same kind, with that goal.

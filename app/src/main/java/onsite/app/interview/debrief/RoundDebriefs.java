@@ -12,6 +12,7 @@ import onsite.app.interview.feedback.FeedbackView;
 import onsite.app.interview.feedback.ModelFeedback;
 import onsite.app.interview.mock.MockUserContext;
 import onsite.app.platform.answers.DebriefParts;
+import onsite.app.platform.answers.DebriefView;
 import onsite.app.platform.answers.Subject;
 import onsite.app.platform.html.Html;
 import onsite.app.platform.modelclient.TokenUsage;
@@ -52,6 +53,10 @@ public record RoundDebriefs(RoundSubjects subjects, ModelFeedback model) {
                     .anyMatch(each ->
                             each.byModel() || !numbered.contains(each.line().words()));
             return addsAnything && feedback.isPresent() ? lines : List.of();
+        }
+
+        public List<DebriefView.Link> answersAbove() {
+            return AnswersAbove.of(debrief);
         }
 
         /// Empty unless the round is a retry.

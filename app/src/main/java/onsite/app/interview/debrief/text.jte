@@ -1,6 +1,9 @@
 @param onsite.app.interview.debrief.RoundDebriefs.View view
 !{var comparison = view.comparison();}
 @if(view.feedback().isPresent())@template.interview.feedback.text(view = view.feedback().get())@endif
+@for(var link : view.answersAbove())
+  <p class="answer-above"><a href="${link.address()}">${link.name()}</a> <span class="muted">${link.note()}</span></p>
+@endfor
 @if(comparison.isPresent())
   <div class="compared" id="then-and-now">
     <div>

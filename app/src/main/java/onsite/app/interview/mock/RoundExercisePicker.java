@@ -12,6 +12,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.app.platform.context.UserContext;
+import onsite.app.platform.practice.LessonProgress;
 import onsite.app.platform.practice.PracticeSnapshot;
 import onsite.app.platform.registry.ExerciseNote;
 import onsite.app.platform.registry.ExerciseRegistry;
@@ -95,7 +96,27 @@ public record RoundExercisePicker(InterviewContent content, UserContext user, Ra
 
     /// The exercises eligible for a round.
     private Stream<ExerciseInfo> askable() {
-        return askable(user.exercises(), languages());
+        return askable(user.exercises(), languages()).filter(taught());
+    }
+
+    /// Somebody who follows the learning paths gets only problems on the patterns that they've learned, and no harder
+    /// than the hardest that they've solved.
+    private Predicate<ExerciseInfo> taught() {
+        Optional<StoredInterviewTarget> learning = target().filter(StoredInterviewTarget::followsPaths);
+        if (learning.isEmpty()) {
+            return _ -> true;
+        }
+        LessonProgress progress = user.lessons();
+        Set<String> learned = progress.learned(learning.get().known());
+        Difficulty hardest = user.exercises()
+                .all(ExerciseId.PROBLEM)
+                .filter(each -> progress.practiced().isDone(each.id()))
+                .map(ExerciseInfo::difficulty)
+                .max(Comparator.naturalOrder())
+                .orElse(Difficulty.EASY);
+        return each -> !each.id().is(ExerciseId.PROBLEM)
+                || (each.difficulty().compareTo(hardest) <= 0
+                        && learned.containsAll(progress.curriculum().patterns(each.id())));
     }
 
     public static Stream<ExerciseInfo> askable(ExerciseRegistry all, Set<Language> languages) {
@@ -162,7 +183,7 @@ public record RoundExercisePicker(InterviewContent content, UserContext user, Ra
             case ExerciseDraw.InKnownLanguage _ -> ofKind;
             case ExerciseDraw.Chosen _ -> Stream.empty();
             case ExerciseDraw.ForRoundType _, ExerciseDraw.AsInLoop _ ->
-                askable().filter(each -> each.rounds().contains(kind.countsAs()));
+                askable(user.exercises(), languages()).filter(each -> each.rounds().contains(kind.countsAs()));
         };
         return eligible.filter(each -> !kind.isAssessment() && !each.id().isPasted())
                 .sorted(Comparator.comparing(ExerciseInfo::name, String.CASE_INSENSITIVE_ORDER))
@@ -200,14 +221,17 @@ public record RoundExercisePicker(InterviewContent content, UserContext user, Ra
         boolean isRushed = round.minutes() < round.questions() * MockLoopGenerator.MEDIUM_MINUTES_MIN;
         boolean isAnyKind =
                 kind.draw() instanceof ExerciseDraw.AsInLoop || kind.draw() instanceof ExerciseDraw.ForRoundType;
-        List<ExerciseInfo> all = askable()
+        List<ExerciseInfo> eligible = askable()
                 .filter(each -> each.rounds().contains(round.type()))
                 .filter(each -> (isAnyKind && round.type() != RoundType.CODING)
                         || each.id().is(kind.exerciseKind()))
                 .filter(each -> !(kind.draw() instanceof ExerciseDraw.OfKind draw)
                         || draw.eligible().test(each))
-                .filter(each -> isRushed || !each.id().is(ExerciseId.PROBLEM) || each.difficulty() != Difficulty.EASY)
                 .toList();
+        List<ExerciseInfo> harder = eligible.stream()
+                .filter(each -> !each.id().is(ExerciseId.PROBLEM) || each.difficulty() != Difficulty.EASY)
+                .toList();
+        List<ExerciseInfo> all = isRushed || harder.isEmpty() ? eligible : harder;
         Predicate<ExerciseId> met = met();
         List<ExerciseInfo> unseen =
                 all.stream().filter(each -> !met.test(each.id())).toList();
@@ -245,7 +269,7 @@ public record RoundExercisePicker(InterviewContent content, UserContext user, Ra
     private RoundPlan withOneExercise(RoundKind kind) {
         ExerciseRegistry all = user.exercises();
         ExerciseId drawn = switch (kind.draw()) {
-            case ExerciseDraw.OfKind draw -> fresh(all.all(kind.exerciseKind()).filter(draw.eligible()));
+            case ExerciseDraw.OfKind draw -> fresh(all.all(kind.exerciseKind()).filter(draw.eligible()).filter(taught()));
             case ExerciseDraw.Chosen draw -> draw.from().apply(all);
             case ExerciseDraw.InKnownLanguage _ ->
                 fresh(all.in(languages(), _ -> false).all(kind.exerciseKind()));
@@ -272,6 +296,7 @@ public record RoundExercisePicker(InterviewContent content, UserContext user, Ra
                         .in(languages(), _ -> false)
                         .ours()
                         .filter(each -> !each.isBrief())
+                        .filter(taught())
                         .filter(each -> each.rounds().contains(type))));
     }
 

@@ -44,7 +44,7 @@ record TutorTopic(
         Optional<Lesson> lesson = LessonCatalog.of(app.content()).find(id);
         if (lesson.isPresent()) {
             boolean isOpen = id.is(Lesson.KIND)
-                    || (app.lessons(user).hasOpened(lesson.get())
+                    || (user.lessons().hasOpened(lesson.get())
                             && !user.withholdsAnswer(new ExerciseId(ExerciseRegistry.SYSTEM_DESIGN, id.slug())));
             String text = page.isBlank() && isOpen ? lesson.get().markdown() : page;
             return new TutorTopic(id, lesson.get().title(), text, Optional.empty(), PracticeCode.NONE, true);

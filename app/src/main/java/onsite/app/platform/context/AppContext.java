@@ -17,7 +17,6 @@ import onsite.app.platform.html.FormattedTime;
 import onsite.app.platform.html.TutorLink;
 import onsite.app.platform.modelclient.LanguageModels;
 import onsite.app.platform.modelclient.ModelAccess;
-import onsite.app.platform.practice.LessonProgress;
 import onsite.app.platform.practice.PracticeHistory;
 import onsite.app.platform.practice.RankedRecommendations;
 import onsite.app.platform.practice.SelfRatingService;
@@ -110,7 +109,8 @@ public record AppContext(
                 lock,
                 new DraftRequestHandler(journal, lock, clock),
                 results().with(done -> next.apply(person).after(done), catalog()::followUps),
-                () -> next.apply(person));
+                () -> next.apply(person),
+                content);
     }
 
     /// A route's handler that builds the user context first.
@@ -151,10 +151,6 @@ public record AppContext(
 
     public ModelAccess model(Context context) {
         return languageModels.of(people.apply(context));
-    }
-
-    public LessonProgress lessons(UserContext user) {
-        return LessonProgress.of(content, user.journal(), user.practice());
     }
 
     public ProblemCatalog catalog() {

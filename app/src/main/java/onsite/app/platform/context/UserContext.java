@@ -3,6 +3,7 @@ package onsite.app.platform.context;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Supplier;
+import onsite.app.platform.practice.LessonProgress;
 import onsite.app.platform.practice.PracticeHistory;
 import onsite.app.platform.practice.RankedRecommendations;
 import onsite.app.platform.practice.SelfRatingService;
@@ -18,6 +19,7 @@ import onsite.app.platform.store.PersonId;
 import onsite.app.platform.submissions.DraftRequestHandler;
 import onsite.app.platform.submissions.EarlierWorkLock;
 import onsite.app.platform.submissions.RequestParameterResolver;
+import onsite.catalog.snapshot.LoadedContent;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
 import onsite.exercise.interview.Level;
@@ -38,12 +40,17 @@ public record UserContext(
         EarlierWorkLock lock,
         DraftRequestHandler drafts,
         ResultViewBuilder results,
-        Supplier<RankedRecommendations> recommending) {
+        Supplier<RankedRecommendations> recommending,
+        LoadedContent content) {
     private static final int RECENT_SUBMISSIONS = 50;
 
     /// The recommended next steps. Call it once per page, because it ranks every exercise.
     public RankedRecommendations next() {
         return recommending.get();
+    }
+
+    public LessonProgress lessons() {
+        return LessonProgress.of(content, journal, practice);
     }
 
     public Notebook notebook() {

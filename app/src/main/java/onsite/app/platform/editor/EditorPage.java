@@ -53,7 +53,7 @@ public record EditorPage(
                 .atZone(user.practice().zone())
                 .truncatedTo(ChronoUnit.DAYS)
                 .toInstant();
-        LessonProgress lessons = app.lessons(user);
+        LessonProgress lessons = user.lessons();
         Optional<Lesson> afterFailures = lessons.afterFailures(exercise.id());
         Optional<RoundState> round = user.lock().round(editor.id());
         boolean isFromEarlierDay =

@@ -4,6 +4,8 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import onsite.app.platform.registry.PracticeEntry;
+import onsite.coach.evidence.HelpUsed;
+import onsite.coach.evidence.RatingRule;
 import onsite.coach.memory.Rating;
 import onsite.coach.memory.ReviewState;
 import onsite.coach.memory.StudyDay;
@@ -24,6 +26,16 @@ public record ExerciseReviewState(
 
     public Rating rating() {
         return last.rating().orElseThrow();
+    }
+
+    /// Whether Onsite judged the last attempt, and so knows what help it took.
+    public boolean wasJudgedHere() {
+        return last.isSubmission() && !last.wasImported();
+    }
+
+    /// The help that the last attempt took, as far as Onsite knows.
+    public HelpUsed help() {
+        return wasJudgedHere() ? RatingRule.help(last.reason()) : HelpUsed.NONE;
     }
 
     public Instant at() {

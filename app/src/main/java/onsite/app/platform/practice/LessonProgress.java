@@ -1,11 +1,16 @@
 package onsite.app.platform.practice;
 
 import java.time.LocalDate;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import onsite.app.platform.registry.Curriculum;
+import onsite.app.platform.registry.ExerciseRegistry;
+import onsite.app.platform.registry.LearningPath;
 import onsite.app.platform.registry.Lesson;
 import onsite.app.platform.registry.LessonCatalog;
 import onsite.app.platform.registry.LessonEntries;
@@ -13,7 +18,11 @@ import onsite.app.platform.store.Journal;
 import onsite.app.platform.store.JournalEntry;
 import onsite.app.platform.store.JournalEntryKind;
 import onsite.catalog.snapshot.LoadedContent;
+import onsite.coach.evidence.HelpUsed;
+import onsite.coach.memory.Rating;
+import onsite.exercise.Difficulty;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
 
 /// Decides which lessons one person is offered.
 ///
@@ -64,7 +73,78 @@ public record LessonProgress(
     /// Whether they've neither read a lesson nor shown that they know its subject.
     public boolean needs(Lesson lesson) {
         return !isFinished(lesson)
-                && lesson.exercises().stream().filter(practiced::isDone).count() < KNOWN;
+                && solved(lesson) < KNOWN
+                && curriculum().pathOf(lesson.id()).filter(this::isPlacedOut).isEmpty();
+    }
+
+    /// A step of another path doesn't count, even if it has this lesson's topic, too.
+    private long solved(Lesson lesson) {
+        return lesson.exercises().stream()
+                .filter(practiced::isDone)
+                .filter(id -> lesson.practice().contains(id) || curriculum().pathOf(id).isEmpty())
+                .count();
+    }
+
+    public Curriculum curriculum() {
+        return catalog.curriculum();
+    }
+
+    /// The lessons that one builds on and that they still need, in learning order.
+    public List<Lesson> neededBefore(Lesson lesson) {
+        return curriculum().pathOf(lesson.id()).stream()
+                .flatMap(path -> curriculum().before(path).stream())
+                .map(LearningPath::lesson)
+                .filter(this::needs)
+                .toList();
+    }
+
+    /// Whether they solved the path's placement problem here, alone and without a struggle.
+    public boolean isPlacedOut(LearningPath path) {
+        return curriculum()
+                .placement(path)
+                .flatMap(practiced::of)
+                .filter(known -> known.wasJudgedHere() && known.help() == HelpUsed.NONE)
+                .filter(known -> known.rating().compareTo(Rating.GOOD) >= 0)
+                .isPresent();
+    }
+
+    /// Whether it's an easy step of a path that they've placed out of.
+    public boolean skips(ExerciseInfo problem) {
+        return problem.difficulty() == Difficulty.EASY
+                && curriculum().pathOf(problem.id()).filter(this::isPlacedOut).isPresent();
+    }
+
+    /// The next open problem of a path, after its lesson or one of its problems. Empty if they only dipped into the
+    /// path: they've neither read its lesson nor done the steps before this one.
+    public Optional<ExerciseInfo> nextOnPath(ExerciseId done, ExerciseRegistry exercises) {
+        return curriculum().pathOf(done).flatMap(path -> {
+            List<ExerciseInfo> open = path.problems().stream()
+                    .filter(id -> !id.equals(done) && !practiced.isDone(id))
+                    .flatMap(id -> exercises.find(id).stream())
+                    .filter(problem -> !skips(problem))
+                    .toList();
+            int step = path.problems().indexOf(done);
+            List<ExerciseInfo> ahead = open.stream()
+                    .filter(problem -> path.problems().indexOf(problem.id()) > step)
+                    .toList();
+            boolean isOnPath = isFinished(path.lesson()) || ahead.size() == open.size();
+            return Stream.concat(ahead.stream(), open.stream()).findFirst().filter(_ -> isOnPath);
+        });
+    }
+
+    /// The patterns that they've practiced, placed out of, or told us that they know.
+    ///
+    /// @param known the ids of roadmap topics
+    /// @return names as in [Curriculum#patterns]
+    public Set<String> learned(Set<String> known) {
+        Set<String> learned = new HashSet<>(known);
+        for (LearningPath path : curriculum().paths()) {
+            long solved = path.problems().stream().filter(practiced::isDone).count();
+            if (isPlacedOut(path) || solved >= KNOWN || (solved > 0 && isFinished(path.lesson()))) {
+                learned.add(path.slug());
+            }
+        }
+        return learned;
     }
 
     /// The lesson for an exercise that they keep failing, even if they've read it.

@@ -36,11 +36,13 @@ import onsite.app.platform.store.SingleEntryCache;
 import onsite.app.platform.store.StoreException;
 import onsite.catalog.Decks;
 import onsite.catalog.interview.InterviewContent;
+import onsite.coach.evidence.HelpUsed;
 import onsite.coach.loop.InterviewSkillArea;
 import onsite.coach.mastery.MasteryEstimator;
 import onsite.coach.mastery.PracticedExercise;
 import onsite.coach.mastery.TopicMastery;
 import onsite.coach.memory.ReviewScheduler;
+import onsite.coach.memory.StudyDay;
 import onsite.coach.plan.StudyHistory;
 import onsite.coach.plan.StudyHistory.Past;
 import onsite.exercise.ExerciseId;
@@ -113,6 +115,10 @@ public final class PracticeHistory {
 
     public InterviewSchedule schedule() {
         return schedule;
+    }
+
+    public ReviewDates reviewDates() {
+        return new ReviewDates(target(), zone, clock.instant());
     }
 
     /// Mock rounds that are over.
@@ -273,7 +279,10 @@ public final class PracticeHistory {
         return new Past(
                 known.day(),
                 known.times(),
-                !known.rating().recalled() && !known.exercise().is(ExerciseId.CARD));
+                !known.rating().recalled() && !known.exercise().is(ExerciseId.CARD),
+                false,
+                known.help() != HelpUsed.NONE,
+                Optional.of(StudyDay.of(known.dueAt(zone), zone)));
     }
 
     /// Mastery by topic, including roadmap topics, from all practiced exercises that still exist.

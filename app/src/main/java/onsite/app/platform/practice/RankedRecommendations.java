@@ -3,6 +3,7 @@ package onsite.app.platform.practice;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import onsite.app.platform.registry.ExerciseRegistry;
@@ -16,11 +17,13 @@ import onsite.exercise.ExerciseId;
 ///
 /// @param listed fixed dates and today's list
 /// @param urgent how many of those come before anything else: fixed dates and homework
+/// @param sequels finds the step that continues what they just did, such as the next one of a learning path
 /// @param more everything else, lazily: that can be thousands of steps, and most pages never need them
 /// @param moreCards the part of `more` that's about cards, which needs no plan
 public record RankedRecommendations(
         List<Recommendation> listed,
         int urgent,
+        Function<ExerciseId, Optional<Recommendation>> sequels,
         Supplier<List<Recommendation>> more,
         Supplier<List<Recommendation>> moreCards) {
     /// The time budgets that users can choose from.
@@ -34,14 +37,15 @@ public record RankedRecommendations(
         return first(_ -> true);
     }
 
-    /// Like [#now], but never the exercise that was just done. A hands-on exercise leads to another of its type,
-    /// from today's list if that has one, unless something is urgent.
+    /// Like [#now], but never the exercise that was just done. Unless something is urgent, a learning path goes
+    /// on, and a hands-on exercise leads to another of its type, from today's list if that has one.
     public Optional<Recommendation> after(ExerciseId done) {
         Predicate<Recommendation> isAnother = step -> !step.is(ExerciseStage.whole(done));
-        if (!ExerciseRegistry.isHandsOn(done)
-                || Lesson.isLesson(done)
-                || listed.stream().limit(urgent).anyMatch(isAnother)) {
+        if (listed.stream().limit(urgent).anyMatch(isAnother)) {
             return first(isAnother);
+        }
+        if (!ExerciseRegistry.isHandsOn(done) || Lesson.isLesson(done)) {
+            return sequels.apply(done).or(() -> first(isAnother));
         }
         return first(isAnother.and(
                         step -> step.exercise().filter(id -> id.is(done.kind())).isPresent()))

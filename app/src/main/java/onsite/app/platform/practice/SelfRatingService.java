@@ -5,8 +5,6 @@ import io.javalin.http.HttpStatus;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneId;
-import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.function.Function;
 import onsite.app.platform.registry.CustomExercise;
@@ -14,12 +12,10 @@ import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.registry.PracticeEntry;
 import onsite.app.platform.registry.PracticeEntryLog;
 import onsite.app.platform.registry.Recommendation;
-import onsite.app.platform.text.DurationFormat;
 import onsite.app.platform.text.Refusals;
 import onsite.app.platform.web.FormParams;
 import onsite.coach.memory.Rating;
 import onsite.coach.memory.ReviewState;
-import onsite.coach.memory.StudyDay;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.ExerciseInfo;
 
@@ -40,22 +36,11 @@ public record SelfRatingService(PracticeHistory history, PracticeEntryLog log, C
         return new SelfRatingView(
                 ExerciseRegistry.address(exercise.id()),
                 times(exercise),
-                known.map(done -> state(done, now, history.zone()) + ".").orElse(""),
+                known.map(done -> history.reviewDates().standing(done) + ".").orElse(""),
                 log.lastRated(exercise.id()).isPresent(),
                 justDone.isPresent(),
                 justDone.flatMap(_ -> next.apply(exercise.id())),
                 SelfRatingView.Grade.all(history.scheduler().withoutSteps(), before, now, Optional.empty()));
-    }
-
-    /// Such as `Done 2 times, due in 8 days`.
-    public static String state(ExerciseReviewState known, Instant now, ZoneId zone) {
-        Instant due = known.dueAt(zone);
-        Duration left = known.memory().interval().toDays() == 0
-                ? Duration.between(now, due)
-                : Duration.ofDays(ChronoUnit.DAYS.between(StudyDay.of(now, zone), StudyDay.of(due, zone)));
-        return "Done "
-                + (known.times() == 1 ? "once" : known.times() + " times")
-                + (left.isPositive() ? ", due in " + DurationFormat.words(left) : ", due now");
     }
 
     /// Handles the self-rating form.

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.app.platform.store.StoredSubmission;
-import onsite.app.platform.text.DurationFormat;
 import onsite.coach.memory.Rating;
 import onsite.exercise.text.HumanFormat;
 
@@ -12,7 +11,7 @@ import onsite.exercise.text.HumanFormat;
 ///
 /// @param submission that solved it
 /// @param reason a sentence
-/// @param again the interval until it's due, such as `8 days`; empty if it was solved on another site
+/// @param again such as `due in 8 days`; empty if it was solved on another site
 public record SubmissionRatingView(String submission, String reason, List<Choice> choices, String again) {
 
     /// @param current whether it's the current rating
@@ -34,6 +33,6 @@ public record SubmissionRatingView(String submission, String reason, List<Choice
                                 .toList(),
                         solved.last().wasImported()
                                 ? ""
-                                : DurationFormat.words(solved.memory().interval())));
+                                : practice.reviewDates().words(solved)));
     }
 }

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import onsite.app.platform.registry.Curriculum;
 import onsite.app.platform.registry.ExerciseNote;
 import onsite.app.platform.registry.LessonCatalog;
 import onsite.app.platform.registry.PersonalList;
@@ -33,7 +34,7 @@ public record ProblemList(String id, String name, Kind kind, Set<Slug> problems,
     public static final String STARRED = "starred";
 
     /// The problems of all learning paths, for beginners.
-    public static final String PATHS = "learning-paths";
+    public static final String PATHS = Curriculum.LIST;
 
     public enum Kind {
         /// Its order means nothing, so pages show it by chapter.

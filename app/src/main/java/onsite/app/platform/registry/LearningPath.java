@@ -35,6 +35,11 @@ public record LearningPath(Lesson lesson, List<Step> steps) {
         return steps.stream().map(Step::problem).toList();
     }
 
+    /// What one of its problems adds.
+    public String idea(ExerciseId problem) {
+        return steps.get(problems().indexOf(problem)).idea();
+    }
+
     public String slug() {
         return lesson.id().slug().text();
     }

@@ -18,6 +18,7 @@ import onsite.catalog.Diagnostic;
 import onsite.catalog.Diagnostics;
 import onsite.catalog.file.UnreadableFileException;
 import onsite.catalog.file.UntrustedFolder;
+import onsite.catalog.guide.Roadmap;
 import onsite.catalog.snapshot.LoadedContent;
 import onsite.catalog.yaml.YamlBinder;
 import onsite.exercise.ExerciseId;
@@ -28,10 +29,11 @@ import onsite.exercise.Slug;
 ///
 /// @param lessons in the order of their chapters; unlisted ones come last
 public record LessonCatalog(
-        List<Chapter> chapters, List<Lesson> lessons, List<Lesson> worked, List<Diagnostic> diagnostics) {
+        List<Chapter> chapters, List<Lesson> lessons, List<Lesson> worked, Curriculum curriculum, List<Diagnostic> diagnostics) {
     public static final String FOLDER = "lessons";
 
     private static final String CHAPTERS = "chapters.yaml";
+    private static final String PATHS = "paths.yaml";
     private static final String DESIGNS = "designs";
     private static final String WORKED = "worked.md";
     private static final Pattern LINK = Pattern.compile("]\\(/([a-z]+)/([a-z0-9]+(?:-[a-z0-9]+)*)[?#)]");
@@ -76,9 +78,7 @@ public record LessonCatalog(
 
     /// In learning order.
     public List<LearningPath> paths() {
-        return lessons.stream()
-                .flatMap(lesson -> LearningPath.of(lesson).stream())
-                .toList();
+        return curriculum.paths();
     }
 
     /// The worked design of a system design interview.
@@ -89,6 +89,7 @@ public record LessonCatalog(
     private static LessonCatalog read(LoadedContent content) {
         var diagnostics = new Diagnostics();
         List<Chapter> chapters = List.of();
+        List<Curriculum.Settings> paths = List.of();
         List<Lesson> lessons = new ArrayList<>();
         List<Lesson> worked = new ArrayList<>();
         Path reading = Path.of(FOLDER);
@@ -100,6 +101,9 @@ public record LessonCatalog(
                 if (name.equals(CHAPTERS)) {
                     chapters = new YamlBinder(diagnostics.in(reading))
                             .readList(root.read(reading.toString()), Chapter.class);
+                } else if (name.equals(PATHS)) {
+                    paths = new YamlBinder(diagnostics.in(reading))
+                            .readList(root.read(reading.toString()), Curriculum.Settings.class);
                 } else if (Slug.isSlug(slug) && !slug.equals(name)) {
                     lessons.add(lesson(new ExerciseId(Lesson.KIND, new Slug(slug)), reading, root, content));
                 }
@@ -117,7 +121,11 @@ public record LessonCatalog(
                 chapters.stream().flatMap(each -> each.lessons().stream()).toList();
         lessons.sort(Comparator.comparingInt(
                 each -> Math.floorMod(order.indexOf(each.id().slug()), order.size() + 1)));
-        return new LessonCatalog(chapters, lessons, worked, diagnostics.all());
+        return new LessonCatalog(chapters, lessons, worked, new Curriculum(lessons, paths, roadmap(content)), diagnostics.all());
+    }
+
+    private static List<Roadmap.Topic> roadmap(LoadedContent content) {
+        return content.catalog().guide().roadmap().map(Roadmap::topics).orElse(List.of());
     }
 
     private static List<String> names(UntrustedFolder root, String folder) throws UnreadableFileException {
@@ -134,8 +142,7 @@ public record LessonCatalog(
                 .filter(each -> !each.is(Lesson.KIND))
                 .toList();
         Set<ExerciseId> exercises = new HashSet<>(practice);
-        content.catalog().guide().roadmap().stream()
-                .flatMap(roadmap -> roadmap.topics().stream())
+        roadmap(content).stream()
                 .filter(topic -> topic.id().equals(id.slug().text()))
                 .forEach(topic -> topic.problems().forEach(slug -> exercises.add(ExerciseId.problem(slug))));
         Lesson.examples(markdown).forEach(exercises::remove);

@@ -11,11 +11,17 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import onsite.app.platform.registry.Curriculum;
 import onsite.app.platform.store.JournalEntryKind;
 import onsite.app.platform.store.JournalEntryKind.Trait;
+import onsite.coach.plan.StudyTime;
 import onsite.exercise.Language;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.Level;
@@ -26,6 +32,7 @@ import onsite.exercise.interview.LoopPhase;
 ///
 /// @param company its slug, which may no longer be in the content folder; empty for a typical loop
 /// @param date of the interview
+/// @param minutesADay on the days of the week that `minutesByDay` doesn't name
 /// @param known topics
 /// @param startedOn the day on which they began to prepare for that date
 /// @param at when it was saved
@@ -54,11 +61,14 @@ public record StoredInterviewTarget(
         Optional<Details> details,
 
         @JsonSetter(nulls = Nulls.AS_EMPTY) @JsonInclude(JsonInclude.Include.NON_EMPTY)
-        List<String> unplanned) {
+        List<String> unplanned,
+
+        @JsonSetter(nulls = Nulls.AS_EMPTY) @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        SortedMap<DayOfWeek, Integer> minutesByDay) {
     public static final JournalEntryKind<StoredInterviewTarget> KIND =
             JournalEntryKind.of("target", StoredInterviewTarget.class, Trait.LATEST_WINS);
 
-    /// A target that leaves out no interview.
+    /// A target that leaves out no interview, and has the same hours on every day.
     public StoredInterviewTarget(
             Optional<Slug> company,
             Level level,
@@ -89,7 +99,8 @@ public record StoredInterviewTarget(
                 firstDate,
                 others,
                 details,
-                List.of());
+                List.of(),
+                new TreeMap<>());
     }
 
     /// @param application its id
@@ -154,9 +165,35 @@ public record StoredInterviewTarget(
         datesOff = copy(datesOff);
         languages = copy(languages);
         known = copy(known);
-        if (minutesADay < 1) {
-            throw new IllegalArgumentException(minutesADay + " minutes a day is not enough");
+        minutesByDay = Collections.unmodifiableSortedMap(new TreeMap<>(minutesByDay));
+        int least = minutesByDay.values().stream().reduce(minutesADay, Math::min);
+        if (least < 1) {
+            throw new IllegalArgumentException(least + " minutes a day is not enough");
         }
+    }
+
+    public StudyTime time() {
+        return StudyTime.of(minutesADay, minutesByDay);
+    }
+
+    public boolean isOff(LocalDate day) {
+        return daysOff.contains(day.getDayOfWeek()) || datesOff.contains(day);
+    }
+
+    /// That day, or the next one that's neither off nor an interview's. After the last interview, every day counts.
+    public LocalDate studyDayFrom(LocalDate day) {
+        Set<LocalDate> interviews = all().map(Interview::date).collect(Collectors.toSet());
+        LocalDate last = Collections.max(interviews);
+        LocalDate next = day;
+        while (!next.isBefore(startedOn) && next.isBefore(last) && (isOff(next) || interviews.contains(next))) {
+            next = next.plusDays(1);
+        }
+        return next;
+    }
+
+    /// Whether the plan teaches the patterns one by one.
+    public boolean followsPaths() {
+        return list.equals(Optional.of(Curriculum.LIST));
     }
 
     public Interview interview() {
@@ -226,7 +263,8 @@ public record StoredInterviewTarget(
                 own.firstDate(),
                 all.filter(each -> !each.equals(own)).toList(),
                 own.details(),
-                unplanned);
+                unplanned,
+                minutesByDay);
     }
 
     private static <T> SortedSet<T> copy(Collection<T> words) {
@@ -249,7 +287,8 @@ public record StoredInterviewTarget(
                 firstDate,
                 others,
                 details,
-                unplanned);
+                unplanned,
+                minutesByDay);
     }
 
     public StoredInterviewTarget leavingOut(List<String> keys, Instant saved) {
@@ -268,6 +307,27 @@ public record StoredInterviewTarget(
                 firstDate,
                 others,
                 details,
-                keys);
+                keys,
+                minutesByDay);
+    }
+
+    public StoredInterviewTarget withTime(StudyTime time) {
+        return new StoredInterviewTarget(
+                company,
+                level,
+                date,
+                time.usual(),
+                daysOff,
+                datesOff,
+                languages,
+                known,
+                startedOn,
+                at,
+                list,
+                firstDate,
+                others,
+                details,
+                unplanned,
+                new TreeMap<>(time.byDay()));
     }
 }

@@ -55,7 +55,7 @@ public final class LessonPages implements Routes {
         routes.get(
                 "/lessons",
                 app.withUser((user, context) ->
-                        app.show(context, "study/lessons/list", "Lessons", Section.PRACTICE, app.lessons(user))));
+                        app.show(context, "study/lessons/list", "Lessons", Section.PRACTICE, user.lessons())));
         routes.get("/lesson/{slug}", app.withUser(this::read));
         routes.post("/lesson/{slug}/run", app.withUser(this::run));
         routes.post("/lesson/{slug}/check", app.withUser(this::check));
@@ -95,13 +95,13 @@ public final class LessonPages implements Routes {
     private boolean isSpoiler(UserContext user, Lesson lesson) {
         return lesson.id().is(Lesson.WORKED)
                 && user.lock().everyRound(interview(lesson)).isEmpty()
-                && !app.lessons(user).hasOpened(lesson);
+                && !user.lessons().hasOpened(lesson);
     }
 
     private void read(UserContext user, Context context) {
         Lesson lesson = lesson(user, context);
         boolean isWhole = context.queryParam("all") != null
-                || lesson.id().is(Lesson.KIND) && app.lessons(user).isFinished(lesson);
+                || lesson.id().is(Lesson.KIND) && user.lessons().isFinished(lesson);
         show(user, context, lesson, isWhole ? Integer.MAX_VALUE : 0, Optional.empty(), Map.of());
     }
 
@@ -114,7 +114,7 @@ public final class LessonPages implements Routes {
     }
 
     private void record(UserContext user, Lesson lesson, String note) {
-        if (!app.lessons(user).isFinished(lesson)) {
+        if (!user.lessons().isFinished(lesson)) {
             user.journal()
                     .entries(LessonEntries.KIND)
                     .put(lesson.id().text(), new JournalEntryKind.Text(note), app.now());
@@ -220,7 +220,8 @@ public final class LessonPages implements Routes {
                 lesson,
                 blocks(lesson),
                 user.usualLanguage().orElse(Language.PYTHON).id(),
-                app.lessons(user).isFinished(lesson),
+                user.lessons().isFinished(lesson),
+                user.lessons().neededBefore(lesson),
                 context.queryParam("check") != null
                         && LessonView.quiz(blocks(lesson)).isPresent(),
                 unfolded,

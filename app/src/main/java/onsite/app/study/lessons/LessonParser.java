@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import onsite.app.platform.answers.AnswerLevel;
 import onsite.app.platform.drawing.DiagramSequence;
 import onsite.app.platform.editor.Editorial;
 import onsite.app.platform.html.Html;
@@ -51,7 +52,7 @@ final class LessonParser {
     static List<LessonBlock> parse(Lesson lesson, LoadedContent content, ErrorSink mistakes) {
         var parser = new LessonParser(lesson, content, mistakes);
         String text = lesson.markdown().replaceFirst(".*", "");
-        return Markdown.split(text, LessonBlock.Prose::new, parser::block).stream()
+        return Markdown.split(text, html -> new LessonBlock.Prose(AnswerLevel.withAnchors(html)), parser::block).stream()
                 .filter(block -> !block.equals(MERGED))
                 .toList();
     }

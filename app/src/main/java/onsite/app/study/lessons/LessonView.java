@@ -23,6 +23,7 @@ public record LessonView(
         List<LessonBlock> blocks,
         String language,
         boolean finished,
+        List<Lesson> readFirst,
         boolean checkFirst,
         int unfolded,
         Optional<Ran> ran,

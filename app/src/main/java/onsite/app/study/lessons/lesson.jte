@@ -14,6 +14,12 @@
       @if(!view.isWorked() && !view.finished() && !view.checkFirst())<a href="${lesson.address()}?check">I know this</a>@endif
       @if(view.unfolded() < Integer.MAX_VALUE && view.sections().size() > 1 || !view.showsText())<a href="${lesson.address()}?all">Open the whole ${view.isWorked() ? "design" : "lesson"}</a>@endif
     </p>
+    @if(!view.finished() && !view.readFirst().isEmpty())
+    <p class="notice row" id="read-first">
+      This lesson builds on these. If they're new to you, read them first:
+      @for(var earlier : view.readFirst())<a href="${earlier.address()}">${earlier.title()}</a> @endfor
+    </p>
+    @endif
   </header>
   @if(view.checkFirst())@template.study.lessons.quiz(view = view)@endif
   @if(view.showsText())

@@ -1,14 +1,12 @@
 package onsite.app.study.lists;
 
-import java.time.Instant;
-import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.practice.PracticeSnapshot;
-import onsite.app.platform.practice.SelfRatingService;
+import onsite.app.platform.practice.ReviewDates;
 import onsite.app.platform.problemlists.ProblemQuery.State;
 import onsite.app.platform.problemlists.SearchExcerpt;
 import onsite.app.platform.problemlists.SubmissionProgress;
@@ -29,10 +27,9 @@ record ExerciseProgress(
         SubmissionProgress submitted,
         Optional<String> running,
         Set<String> starred,
-        Instant now,
-        ZoneId zone) {
+        ReviewDates dates) {
 
-    static ExerciseProgress of(UserContext user, Optional<Language> language, Optional<String> running, Instant now) {
+    static ExerciseProgress of(UserContext user, Optional<Language> language, Optional<String> running) {
         PracticeSnapshot remembered = user.practice().now();
         SubmissionProgress submitted =
                 SubmissionProgress.in(language, user.journal().history().standings());
@@ -43,8 +40,7 @@ record ExerciseProgress(
                 language.isPresent() ? submitted : submitted.withSolved(done),
                 running,
                 user.notebook().starred(),
-                now,
-                user.practice().zone());
+                user.practice().reviewDates());
     }
 
     State state(ExerciseId id) {
@@ -83,7 +79,7 @@ record ExerciseProgress(
             case SOLVED ->
                 remembered
                         .of(id)
-                        .map(known -> SelfRatingService.state(known, now, zone))
+                        .map(dates::standing)
                         .orElse("Done");
         };
 

@@ -5,18 +5,20 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.practice.LessonProgress;
-import onsite.app.platform.problemlists.ProblemList;
 import onsite.app.platform.problemlists.SearchExcerpt;
 import onsite.app.platform.registry.LearningPath;
+import onsite.app.platform.registry.Lesson;
 import onsite.app.platform.registry.Recommendation;
 import onsite.app.platform.schedule.StoredInterviewTarget;
 
 /// One learning path on the page of coding problems, with links to the others.
 ///
+/// @param readFirst the unread lessons that it builds on
 /// @param problems each with the idea that it adds
 /// @param open whether its fold is
 public record LearningPathView(
         LearningPath path,
+        List<Lesson> readFirst,
         boolean lessonFinished,
         List<ExerciseListItem> problems,
         List<LearningPath> all,
@@ -38,14 +40,13 @@ public record LearningPathView(
         boolean open = chosen.isPresent()
                 || user.practice()
                         .target()
-                        .flatMap(StoredInterviewTarget::list)
-                        .filter(ProblemList.PATHS::equals)
+                        .filter(StoredInterviewTarget::followsPaths)
                         .isPresent();
         return chosen.or(() -> ofNext)
                 .or(() -> first(all, path -> !path.problems().stream().allMatch(progress.remembered()::isDone)))
                 .or(() -> all.stream().findFirst())
                 .map(path -> new LearningPathView(
-                        path, lessons.isFinished(path.lesson()), items(path, user, progress), all, open))
+                        path, lessons.neededBefore(path.lesson()), lessons.isFinished(path.lesson()), items(path, user, progress), all, open))
                 .filter(view -> !view.problems.isEmpty());
     }
 

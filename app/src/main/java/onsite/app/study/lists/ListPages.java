@@ -84,7 +84,7 @@ public final class ListPages implements Routes {
         Optional<Integer> chosen = minutes(context.queryParam("minutes"));
         chosen.ifPresent(minutes -> context.cookie(MINUTES_COOKIE, minutes.toString(), YEAR_SECONDS));
         Optional<Integer> minutes = chosen.or(() -> rememberedMinutes(context, steps));
-        var standings = ExerciseProgress.of(user, Optional.empty(), running.get(), app.now());
+        var standings = ExerciseProgress.of(user, Optional.empty(), running.get());
         DueCardQueue cards = DueCardQueue.of(
                 standings.remembered(), CustomCardDeck.with(app.decks(), user.journal()), user.practice(), app.now());
         CardCounts counts = cardCounts(user, standings);
@@ -126,7 +126,7 @@ public final class ListPages implements Routes {
             context.redirect(ofCompany.get().address(), HttpStatus.SEE_OTHER);
             return;
         }
-        var progress = ExerciseProgress.of(user, query.flatMap(ProblemQuery::language), running.get(), app.now());
+        var progress = ExerciseProgress.of(user, query.flatMap(ProblemQuery::language), running.get());
 
         Map<String, Integer> seenCards =
                 area.isCards() ? cardCounts(user, progress).seenByDeck() : Map.of();
@@ -136,7 +136,7 @@ public final class ListPages implements Routes {
         Optional<LearningPathView> path = query.filter(asked -> !asked.filtered())
                 .flatMap(_ -> LearningPathView.of(
                         user,
-                        app.lessons(user),
+                        user.lessons(),
                         progress,
                         next,
                         Objects.requireNonNullElse(context.queryParam("path"), "")));
@@ -206,7 +206,7 @@ public final class ListPages implements Routes {
     private void random(Context context) {
         ProblemQuery query = query(context);
         UserContext user = app.user(context);
-        var progress = ExerciseProgress.of(user, query.language(), Optional.empty(), app.now());
+        var progress = ExerciseProgress.of(user, query.language(), Optional.empty());
         String language =
                 query.language().map(chosen -> "?language=" + chosen.id()).orElse("");
         // The target is random, so the browser mustn't cache the redirect.

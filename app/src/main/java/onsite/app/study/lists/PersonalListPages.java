@@ -106,7 +106,7 @@ public record PersonalListPages(AppContext app) implements Routes {
     private void showOne(UserContext user, Context context, Form form) {
         ProblemList list = list(user, context);
         JournalEntry<PersonalList> entry = entry(user, context);
-        var standings = ExerciseProgress.of(user, Optional.empty(), Optional.empty(), app.now());
+        var standings = ExerciseProgress.of(user, Optional.empty(), Optional.empty());
         var rows = new OrderedListView.Builder(
                 ListProgress.of(list, user.practice()), standings, user.exercises(), _ -> true);
         ListReading reading = ListReading.of(entry.id(), user.journal(), app.content());
@@ -153,7 +153,7 @@ public record PersonalListPages(AppContext app) implements Routes {
     }
 
     private List<ExerciseListItem> items(UserContext user, Stream<ExerciseInfo> exercises) {
-        var progress = ExerciseProgress.of(user, Optional.empty(), Optional.empty(), app.now());
+        var progress = ExerciseProgress.of(user, Optional.empty(), Optional.empty());
         return exercises.map(each -> progress.item(each, Optional.empty())).toList();
     }
 

@@ -95,7 +95,7 @@ public final class SearchPages implements Routes {
         shown.forEach(area -> area.kinds().forEach(kind -> areas.put(kind, area.name())));
         boolean hasWords = typed.codePoints().anyMatch(Character::isLetterOrDigit);
         List<Found> exact = hasWords ? exercises.find(app.search(), allPages, typed) : List.of();
-        var standings = ExerciseProgress.of(user, Optional.empty(), Optional.empty(), app.now());
+        var standings = ExerciseProgress.of(user, Optional.empty(), Optional.empty());
         List<ExerciseListItem> notes = inNotes(user, typed, standings);
         String meant = hasWords && notes.isEmpty() ? meant(exercises, allPages, typed, exact) : typed;
         List<Found> matches = meant.equals(typed) ? exact : exercises.find(app.search(), allPages, meant);

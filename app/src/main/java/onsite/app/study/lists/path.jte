@@ -3,10 +3,17 @@
 !{var lesson = view.path().lesson();}
 @template.platform.html.fold(title = "Learning path: " + lesson.title(), note = view.tally(), unit = "done", open = view.open(), id = "path", content = @`
   <ul class="tasks dense">
+    @for(var earlier : view.readFirst())
+    <li><a href="${earlier.address()}">
+      ${Icons.of("file-text")}
+      <span class="name">Lesson: ${earlier.title()}</span>
+      <small>This path builds on it.</small>
+    </a></li>
+    @endfor
     <li class="${view.lessonFinished() ? "done" : null}"><a href="${lesson.address()}">
       ${Icons.of(view.lessonFinished() ? "circle-check" : "file-text")}
       <span class="name">Lesson: ${lesson.title()}</span>
-      <small>Start here. Each problem below adds one idea.</small>
+      <small>${view.readFirst().isEmpty() ? "Start here. " : ""}Each problem below adds one idea.</small>
     </a></li>
   </ul>
   @template.study.lists.rows(items = view.problems())

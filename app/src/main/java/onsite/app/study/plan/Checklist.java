@@ -7,11 +7,12 @@ import java.util.function.Predicate;
 import onsite.app.study.plan.DailyTodoList.Step;
 import onsite.coach.plan.PlanDay;
 import onsite.coach.plan.StudySession;
+import onsite.exercise.ExerciseId;
 import onsite.exercise.text.HumanFormat;
 
 /// One day's steps with their lessons, as Today, Plan and the terminal show them.
 ///
-/// @param minutesADay the plan's; empty without one
+/// @param minutesADay the plan's for this day; empty without one
 public record Checklist(List<Line> lines, OptionalInt minutesADay) {
 
     /// @param done today
@@ -77,6 +78,10 @@ public record Checklist(List<Line> lines, OptionalInt minutesADay) {
                 .findFirst()
                 .map(_ -> "That's over your " + HumanFormat.minutes(limit)
                         + " a day, but it's best done in one sitting.");
+    }
+
+    boolean has(ExerciseId id) {
+        return lines.stream().anyMatch(line -> line.step().ids().contains(id));
     }
 
     /// The lesson to read before the next step.

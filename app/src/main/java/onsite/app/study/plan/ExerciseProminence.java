@@ -11,8 +11,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import onsite.app.platform.problemlists.FilteredProblemList;
 import onsite.app.platform.problemlists.ProblemList;
-import onsite.app.platform.registry.LearningPath;
-import onsite.app.platform.registry.LessonCatalog;
 import onsite.catalog.guide.Roadmap;
 import onsite.catalog.snapshot.LoadedContent;
 import onsite.exercise.ExerciseId;
@@ -31,7 +29,6 @@ final class ExerciseProminence {
     private final Set<ExerciseId> classics;
     private final List<Roadmap.Topic> roadmap;
     private final List<ProblemList> lists;
-    private final List<List<ExerciseId>> paths;
     private final Map<ExerciseId, Long> listCounts = new ConcurrentHashMap<>();
     private final Map<ExerciseId, Integer> problemPlaces = new ConcurrentHashMap<>();
     private final Map<Slug, Integer> companiesThatAsk = new HashMap<>();
@@ -39,9 +36,6 @@ final class ExerciseProminence {
     ExerciseProminence(LoadedContent content, List<ProblemList> lists) {
         this.roadmap = content.catalog().guide().roadmap().map(Roadmap::topics).orElse(List.of());
         this.lists = lists.stream().filter(list -> !list.isPaths()).toList();
-        this.paths = LessonCatalog.of(content).paths().stream()
-                .map(LearningPath::problems)
-                .toList();
         List<ReportedProblems> reports = content.interview().companies().values().stream()
                 .flatMap(company -> company.reported().stream())
                 .toList();
@@ -66,11 +60,6 @@ final class ExerciseProminence {
 
     List<Roadmap.Topic> roadmap() {
         return roadmap;
-    }
-
-    /// The problems of each learning path.
-    List<List<ExerciseId>> paths() {
-        return paths;
     }
 
     /// The index of the last roadmap topic that an exercise requires, or -1. Topics that are only an alternative

@@ -2,7 +2,6 @@ package onsite.app.study.plan;
 
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,9 +10,12 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import onsite.app.platform.practice.ExerciseReviewState;
+import onsite.app.platform.practice.LessonProgress;
 import onsite.app.platform.practice.PracticeHistory;
 import onsite.app.platform.practice.PracticeSnapshot;
 import onsite.app.platform.problemlists.ProblemList;
+import onsite.app.platform.registry.Curriculum;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.schedule.StoredInterviewTarget;
 import onsite.catalog.guide.Roadmap;
@@ -50,6 +52,7 @@ record ExerciseSelection(PracticeHistory practice, InterviewContent interviews, 
             List<Company> companies,
             Optional<ProblemList> list,
             boolean proved,
+            LessonProgress progress,
             Lessons lessons) {
         Favorites typical = companies.stream().map(Company::typical).reduce(Favorites.NONE, Favorites::and);
         List<Roadmap.Topic> roadmap = prominence.roadmap();
@@ -59,6 +62,7 @@ record ExerciseSelection(PracticeHistory practice, InterviewContent interviews, 
         Set<Integer> covered = covered();
         Predicate<ExerciseInfo> isListed =
                 exercise -> list.isPresent() && list.get().has(exercise);
+        boolean followsPaths = list.filter(ProblemList::isPaths).isPresent();
 
         List<ExerciseInfo> exercises = new ArrayList<>();
         Map<ExerciseId, Integer> places = new HashMap<>();
@@ -71,6 +75,9 @@ record ExerciseSelection(PracticeHistory practice, InterviewContent interviews, 
             boolean isKnown =
                     place >= 0 && target.known().contains(roadmap.get(place).id());
             if (isKnown || isOnlyAskedElsewhere(exercise, typical, unaskedThemes) || isBelowWhatTheyPassed(exercise)) {
+                continue;
+            }
+            if (followsPaths && !isStarted(exercise.id()) && !suitsLearner(exercise, progress)) {
                 continue;
             }
             boolean isDispensable = isSavedForMocks(exercise.id(), companies)
@@ -89,18 +96,26 @@ record ExerciseSelection(PracticeHistory practice, InterviewContent interviews, 
         List<ExerciseInfo> cards = all.stream().filter(ExerciseInfo::isBrief).toList();
         Set<ExerciseId> listed = ids(exercises, isListed);
         Set<ExerciseId> seldom = ids(exercises, prominence::isAside);
-        List<List<ExerciseId>> paths = list.filter(ProblemList::isPaths).isPresent() ? prominence.paths() : List.of();
-        List<ExerciseInfo> ranked = pathsFirst(prominence.bestKnownFirst(exercises, seldom), paths);
+        List<PlannableExercises.Path> paths = followsPaths ? paths(progress.curriculum(), exercises) : List.of();
+        List<ExerciseInfo> ranked = prominence.bestKnownFirst(exercises, seldom);
         return new PlannableExercises(
                 ranked, cards, places, listed, seldom, topicsToLearn(target), paths, prominence.classics(), lessons);
     }
 
-    /// The first step of every path, then the second, and so on, so that a short plan has the start of each.
-    private static List<ExerciseInfo> pathsFirst(List<ExerciseInfo> exercises, List<List<ExerciseId>> paths) {
-        Map<ExerciseId, Integer> steps = new HashMap<>();
-        paths.forEach(path -> path.forEach(id -> steps.putIfAbsent(id, path.indexOf(id))));
-        return exercises.stream()
-                .sorted(Comparator.comparingInt(each -> steps.getOrDefault(each.id(), Integer.MAX_VALUE)))
+    /// Whether the paths teach all that an exercise needs, and the candidate hasn't placed out of it.
+    private static boolean suitsLearner(ExerciseInfo exercise, LessonProgress progress) {
+        Curriculum curriculum = progress.curriculum();
+        return !progress.skips(exercise)
+                && curriculum.patterns(exercise.id()).stream()
+                        .allMatch(pattern -> curriculum.path(pattern).isPresent());
+    }
+
+    private static List<PlannableExercises.Path> paths(Curriculum curriculum, List<ExerciseInfo> exercises) {
+        return curriculum.paths().stream()
+                .map(path -> new PlannableExercises.Path(
+                        path.problems(),
+                        curriculum.isEssential(path),
+                        ids(exercises, each -> curriculum.patterns(each.id()).contains(path.slug()))))
                 .toList();
     }
 
@@ -171,8 +186,7 @@ record ExerciseSelection(PracticeHistory practice, InterviewContent interviews, 
                         ? Stream.of(false)
                         : remembered
                                 .of(each.id())
-                                .filter(known -> known.last().isSubmission()
-                                        && !known.last().wasImported())
+                                .filter(ExerciseReviewState::wasJudgedHere)
                                 .map(known -> known.rating().compareTo(Rating.GOOD) >= 0)
                                 .stream())
                 .toList();

@@ -7,12 +7,16 @@ import java.time.format.TextStyle;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import onsite.app.platform.html.Form;
 import onsite.app.platform.problemlists.ProblemList;
 import onsite.app.platform.schedule.StoredInterviewTarget;
@@ -38,18 +42,21 @@ public record InterviewTargetForm(StudyPlanService planning, Form fields, Map<St
             return new InterviewTargetForm(planning, usual, Map.of());
         }
         StoredInterviewTarget target = stored.get();
-        var fields = new Form(Map.ofEntries(
+        var values = new HashMap<>(Map.ofEntries(
                 Map.entry("company", target.company().map(Slug::text).orElse("")),
                 Map.entry("level", target.level().id()),
                 Map.entry("date", target.date().toString()),
                 Map.entry("hours", InterviewTargetValidator.hours(target.minutesADay())),
                 Map.entry("dates-off", String.join(", ", texts(target.datesOff(), LocalDate::toString))),
                 Map.entry("list", target.list().orElse(""))));
+        target.minutesByDay()
+                .forEach((day, minutes) ->
+                        values.put(WeeklyHoursParser.field(day), InterviewTargetValidator.hours(minutes)));
         Map<String, List<String>> checked = Map.ofEntries(
                 Map.entry("off", texts(target.daysOff(), DayOfWeek::name)),
                 Map.entry("language", texts(target.languages(), Language::id)),
                 Map.entry("known", List.copyOf(target.known())));
-        return new InterviewTargetForm(planning, fields, checked);
+        return new InterviewTargetForm(planning, new Form(values), checked);
     }
 
     private static <T> List<String> texts(Set<T> values, Function<T, String> text) {
@@ -61,6 +68,7 @@ public record InterviewTargetForm(StudyPlanService planning, Form fields, Map<St
         var values = new HashMap<>(Map.of("date", answered(context, "date")));
         List.of("company", "level", "hours", "dates-off", "list")
                 .forEach(name -> values.put(name, FormParams.field(context, name)));
+        hoursByDay(context).forEach((day, hours) -> values.put(WeeklyHoursParser.field(day), hours));
         return new InterviewTargetForm(planning, new Form(values), context.formParamMap());
     }
 
@@ -77,7 +85,13 @@ public record InterviewTargetForm(StudyPlanService planning, Form fields, Map<St
                 String.join(",", off),
                 String.join(",", context.formParams("language")),
                 String.join(",", context.formParams("known")),
-                FormParams.field(context, "list"));
+                FormParams.field(context, "list"),
+                hoursByDay(context));
+    }
+
+    private static Map<DayOfWeek, String> hoursByDay(Context context) {
+        return Stream.of(DayOfWeek.values())
+                .collect(Collectors.toMap(day -> day, day -> FormParams.field(context, WeeklyHoursParser.field(day))));
     }
 
     /// A field's value, or the user's choice if the value was ambiguous.
@@ -100,6 +114,15 @@ public record InterviewTargetForm(StudyPlanService planning, Form fields, Map<St
     public List<Option> daysOff() {
         List<DayOfWeek> days = List.of(DayOfWeek.values());
         return options("off", days, DayOfWeek::name, day -> day.getDisplayName(TextStyle.SHORT, Locale.US));
+    }
+
+    /// The fields for the hours of single days, with their labels.
+    public SequencedMap<String, String> days() {
+        SequencedMap<String, String> days = new LinkedHashMap<>();
+        for (DayOfWeek day : DayOfWeek.values()) {
+            days.put(WeeklyHoursParser.field(day), day.getDisplayName(TextStyle.FULL, Locale.US));
+        }
+        return days;
     }
 
     public List<Option> languages() {

@@ -3,11 +3,12 @@ package onsite.app.study.plan;
 import java.time.DayOfWeek;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.time.temporal.ChronoUnit;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -18,7 +19,6 @@ import onsite.app.platform.schedule.StoredInterviewTarget;
 import onsite.career.typed.InputParser;
 import onsite.career.typed.ParseResult;
 import onsite.catalog.text.ErrorText;
-import onsite.coach.plan.InterviewTargetValidator;
 import onsite.exercise.Language;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.Company;
@@ -30,7 +30,7 @@ import onsite.exercise.interview.Level;
 /// @param kind of company, when none is named: `large` or `startup`
 /// @param date such as `2026-05-25`
 /// @param weeks until the interview, instead of a date
-/// @param hours per day, such as `1.5`
+/// @param hours see [WeeklyHoursParser]
 /// @param daysOff weekdays and dates
 /// @param known roadmap topics
 /// @param list of problems to work through, such as `NeetCode 150`, or `none`
@@ -44,16 +44,27 @@ public record InterviewTargetInput(
         String daysOff,
         String languages,
         String known,
-        String list) {
+        String list,
+        Map<DayOfWeek, String> hoursByDay) {
     private static final int WEEKS_MOST = 104;
+
+    public InterviewTargetInput(
+            String company,
+            String kind,
+            String level,
+            String date,
+            String weeks,
+            String hours,
+            String daysOff,
+            String languages,
+            String known,
+            String list) {
+        this(company, kind, level, date, weeks, hours, daysOff, languages, known, list, Map.of());
+    }
 
     /// The same settings for an interview at no particular company.
     InterviewTargetInput forTypicalCompany(String on) {
-        return new InterviewTargetInput("", "large", level, on, "", hours, daysOff, languages, known, list);
-    }
-
-    InterviewTargetInput withList(String id) {
-        return new InterviewTargetInput(company, kind, level, date, weeks, hours, daysOff, languages, known, id);
+        return new InterviewTargetInput("", "large", level, on, "", hours, daysOff, languages, known, list, hoursByDay);
     }
 
     /// An invalid or ambiguous value. The message says how to fix it.
@@ -111,12 +122,19 @@ public record InterviewTargetInput(
             }
         }
         boolean sameDays = daysOff.isBlank() && before.isPresent();
+        Optional<Slug> slug = company(before, companies);
+        Level chosen = level(before);
+        WeeklyHoursParser.Week week = week(before);
+        weekdays.addAll(week.daysOff());
+        if (sameDays) {
+            weekdays.addAll(before.get().daysOff());
+        }
         return new StoredInterviewTarget(
-                company(before, companies),
-                level(before),
+                slug,
+                chosen,
                 on,
-                minutes(before),
-                sameDays ? before.get().daysOff() : weekdays,
+                week.time().usual(),
+                weekdays,
                 sameDays ? before.get().datesOff() : dates,
                 each(languages, before.map(StoredInterviewTarget::languages), InterviewTargetInput::language),
                 each(known, before.map(StoredInterviewTarget::known), word -> topic(word, topics)),
@@ -125,7 +143,7 @@ public record InterviewTargetInput(
                 list(before, lists),
                 same.flatMap(StoredInterviewTarget::firstDate),
                 List.of(),
-                Optional.empty());
+                Optional.empty()).withTime(week.time());
     }
 
     private Optional<String> list(Optional<StoredInterviewTarget> before, List<ProblemList> lists) {
@@ -214,21 +232,13 @@ public record InterviewTargetInput(
                         ErrorText.quoted(weeks.strip()) + " isn't a number of weeks. Use 1 to " + WEEKS_MOST + "."));
     }
 
-    private int minutes(Optional<StoredInterviewTarget> before) {
-        if (hours.isBlank() && before.isPresent()) {
-            return before.get().minutesADay();
+    private WeeklyHoursParser.Week week(Optional<StoredInterviewTarget> before) {
+        if (!hours.isBlank()) {
+            return WeeklyHoursParser.read(hours, hoursByDay);
         }
-        if (hours.isBlank()) {
-            throw new InvalidTargetException(
-                    "hours", "How many hours a day do you have? Enter a number such as 3 or 1.5.");
-        }
-        int minutes = (int)
-                value("hours", InputParser.duration(hours, ChronoUnit.HOURS)).toMinutes();
-        if (minutes == 0) {
-            throw new InvalidTargetException(
-                    "hours", InterviewTargetValidator.ofTime(minutes).orElseThrow());
-        }
-        return minutes;
+        return before.map(target -> new WeeklyHoursParser.Week(target.time(), Set.of()))
+                .orElseThrow(() -> new InvalidTargetException(
+                        "hours", "How many hours a day do you have? Enter a number such as 3 or 1.5."));
     }
 
     private static <T> SortedSet<T> each(String list, Optional<SortedSet<T>> before, Function<String, T> read) {

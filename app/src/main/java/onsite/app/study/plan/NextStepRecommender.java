@@ -15,11 +15,14 @@ import onsite.app.platform.html.ExerciseThumbnail;
 import onsite.app.platform.html.FormattedTime;
 import onsite.app.platform.practice.DueCardQueue;
 import onsite.app.platform.practice.ExerciseReviewState;
+import onsite.app.platform.practice.LessonProgress;
 import onsite.app.platform.practice.PracticeHistory;
 import onsite.app.platform.practice.PracticeSnapshot;
 import onsite.app.platform.practice.RankedRecommendations;
 import onsite.app.platform.registry.AssignedExercise;
+import onsite.app.platform.registry.LearningPath;
 import onsite.app.platform.registry.Recommendation;
+import onsite.app.platform.schedule.StoredInterviewTarget;
 import onsite.app.platform.store.SingleEntryCache;
 import onsite.app.study.plan.Checklist.Line;
 import onsite.app.study.plan.DailyTodoList.Step;
@@ -46,6 +49,18 @@ public final class NextStepRecommender {
             Optional.empty(),
             true);
 
+    private static final Recommendation PLACEMENT = new Recommendation(
+            Optional.empty(),
+            "Skip what you know",
+            "See what this problem lets you skip, and try another if you like.",
+            ExerciseThumbnail.named("mock"),
+            1,
+            "",
+            "Continue",
+            PlacementPages.PATH,
+            Optional.empty(),
+            false);
+
     private final TodaysList list;
     private final PracticeHistory practice;
     private final StudyPlanService planning;
@@ -70,7 +85,7 @@ public final class NextStepRecommender {
     }
 
     private RankedRecommendations steps(PracticeSnapshot remembered, List<AssignedExercise> homework) {
-        boolean isNewcomer = remembered.exercises().isEmpty(); // they want to start with a problem
+        boolean isNewcomer = list.startsWithAProblem(remembered);
         List<Step> listed = list.checklist().lines().stream()
                 .filter(line -> !line.done() && !(isNewcomer && line.isOpenLesson()))
                 .map(Line::step)
@@ -89,6 +104,7 @@ public final class NextStepRecommender {
         return new RankedRecommendations(
                 first,
                 urgent,
+                done -> sequel(done, remembered),
                 () -> more.of(listed, _ -> unlisted(suggestions.more(remembered), listed, remembered)),
                 () -> unlisted(PracticeSuggester.cards(suggestions.queue(remembered)), listed, remembered));
     }
@@ -104,6 +120,25 @@ public final class NextStepRecommender {
             }
         }
         return steps;
+    }
+
+    /// The step after one that the candidate took outside their plan: the next of its learning path, or the rest of
+    /// the placement.
+    private Optional<Recommendation> sequel(ExerciseId done, PracticeSnapshot remembered) {
+        Optional<StoredInterviewTarget> target = practice.target();
+        if (target.isPresent() && list.checklist().has(done)) {
+            return Optional.empty();
+        }
+        LessonProgress lessons = planning.lessons();
+        if (target.filter(StoredInterviewTarget::followsPaths).isPresent()
+                && lessons.curriculum().placement().containsKey(done)) {
+            return Optional.of(PLACEMENT);
+        }
+        return lessons.nextOnPath(done, practice.exercises()).map(next -> {
+            LearningPath path = lessons.curriculum().pathOf(done).orElseThrow();
+            Step step = PracticeSuggester.step(StudySession.Kind.NEW, next);
+            return exercise(step, next, remembered, "Learning path: " + path.lesson().title(), false);
+        });
     }
 
     private List<Recommendation> unlisted(Stream<Step> steps, List<Step> listed, PracticeSnapshot remembered) {
@@ -150,12 +185,10 @@ public final class NextStepRecommender {
 
     private Recommendation exercise(
             Step step, ExerciseInfo exercise, PracticeSnapshot remembered, String note, boolean listed) {
-        var earlier = remembered.of(exercise.id());
-        boolean isReview = earlier.isPresent() && step.kind().equals(StudySession.Kind.REVIEW.id());
         return new Recommendation(
                 Optional.of(exercise.id()),
                 PlanSteps.round(step).isPresent() ? step.title() : exercise.name(),
-                isReview ? again(earlier.get()) : about(exercise),
+                about(step, exercise, remembered),
                 ExerciseThumbnail.of(exercise),
                 step.minutes(),
                 note,
@@ -169,6 +202,17 @@ public final class NextStepRecommender {
         return company.filter(there -> ExerciseRanking.asks(there, exercise.id()))
                 .map(there -> "Typical at " + there.name())
                 .orElse("");
+    }
+
+    private String about(Step step, ExerciseInfo exercise, PracticeSnapshot remembered) {
+        if (step.kind().equals(StudySession.Kind.REHEARSAL.id())) {
+            return "A light rehearsal of your interview. You know this one, so do it from scratch and talk out loud.";
+        }
+        return remembered
+                .of(exercise.id())
+                .filter(_ -> step.kind().equals(StudySession.Kind.REVIEW.id()))
+                .map(this::again)
+                .orElseGet(() -> about(exercise));
     }
 
     private String again(ExerciseReviewState known) {

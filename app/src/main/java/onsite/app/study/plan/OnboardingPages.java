@@ -19,7 +19,6 @@ import onsite.app.platform.context.PerPersonCache;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.html.Html;
 import onsite.app.platform.practice.PracticeSnapshot;
-import onsite.app.platform.problemlists.ProblemList;
 import onsite.app.platform.schedule.ApplicationStore;
 import onsite.app.platform.schedule.StoredInterviewTarget;
 import onsite.app.platform.schedule.UpcomingInterview;
@@ -51,8 +50,6 @@ public record OnboardingPages(AppContext app, PerPersonCache<StudyPlanService> p
     private static final String LANGUAGE = "language";
     private static final String NO_DATE = "unknown";
     private static final int WEEKS_USUAL = 12;
-    private static final int WEEKS_FOR_PATHS = 4;
-    private static final int EXERCISES_OF_A_BEGINNER = 20;
     private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("MMMM d", Locale.US);
     private static final List<Answer> STAGES = List.of(
             new Answer(LoopPhase.ASSESSMENT.id(), "An online assessment"),
@@ -69,7 +66,9 @@ public record OnboardingPages(AppContext app, PerPersonCache<StudyPlanService> p
             new Answer("2", "2 hours"),
             new Answer("3", "3 hours"),
             new Answer("4", "4 hours"),
-            new Answer("8", "All day"));
+            new Answer("8", "All day"),
+            new Answer("0.5, 2", "30 minutes, and 2 hours on weekends"),
+            new Answer("1, 3", "1 hour, and 3 on weekends"));
 
     @Override
     public void addTo(RoutesConfig routes) {
@@ -214,8 +213,13 @@ public record OnboardingPages(AppContext app, PerPersonCache<StudyPlanService> p
         Level.of(given.getOrDefault(LEVEL, "")).map(Level::id).ifPresent(words::add);
         TIMES.stream()
                 .filter(answer -> answer.value().equals(given.get(HOURS)))
-                .forEach(answer -> words.add(answer.label() + " a day"));
-        return String.join(", ", words).replace("All day a day", "all day");
+                .forEach(answer -> words.add(perDay(answer)));
+        return String.join(", ", words);
+    }
+
+    private static String perDay(Answer time) {
+        String label = time.label().toLowerCase(Locale.ROOT);
+        return label.endsWith("day") || label.endsWith("weekends") ? label : label + " a day";
     }
 
     private static Optional<LocalDate> date(String text) {
@@ -255,17 +259,6 @@ public record OnboardingPages(AppContext app, PerPersonCache<StudyPlanService> p
         Optional<StoredInterviewTarget> before = user.target();
         InterviewTargetInput typical = words.forTypicalCompany(date);
         StoredInterviewTarget settings = planning.checked(planning.read(typical, before));
-        if (before.isEmpty() && suitsLearningPaths(user, settings)) {
-            settings = planning.read(typical.withList(ProblemList.PATHS), before);
-        }
         user.interviews().writer().add(settings, company, LoopPhase.of(FormParams.field(context, STAGE)), hasDate);
-    }
-
-    /// A junior who has solved little starts with the basics, unless the interview is too close for that.
-    private boolean suitsLearningPaths(UserContext user, StoredInterviewTarget settings) {
-        return settings.level() == Level.JUNIOR
-                && !settings.date().isBefore(settings.startedOn().plusWeeks(WEEKS_FOR_PATHS))
-                && user.practice().now().exercises().size() < EXERCISES_OF_A_BEGINNER
-                && plans.of(user).lists().stream().anyMatch(list -> list.id().equals(ProblemList.PATHS));
     }
 }

@@ -38,7 +38,7 @@ public final class PlanCalendar {
                                                     + each.title()),
                                     Stream.concat(
                                             day.sessions().stream().map(PlanCalendar::line),
-                                            Checklist.of(day, target.minutesADay()).overrun().stream()))
+                                            Checklist.of(day, target.time().on(day.date())).overrun().stream()))
                             .collect(Collectors.joining("\n")));
         }
         for (StoredInterviewTarget.Interview each : target.from(plan.target().date())) {

@@ -3,7 +3,9 @@ package onsite.app.study.plan;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.LocalDate;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.TreeMap;
 import onsite.app.platform.text.Json;
 import onsite.coach.plan.Plan;
 import onsite.coach.plan.PlanDay;
@@ -26,7 +28,10 @@ public final class PlanJson {
                         .put("company", each.loop().id())
                         .put("date", each.date().toString()));
         node.put("level", plan.target().level().id());
-        node.put("minutesADay", plan.target().minutesADay());
+        node.put("minutesADay", plan.target().time().usual());
+        new TreeMap<>(plan.target().time().byDay())
+                .forEach((day, minutes) ->
+                        node.withObjectProperty("minutesByDay").put(day.name().toLowerCase(Locale.ROOT), minutes));
         node.put("studyDays", plan.days().size());
         node.put("minutes", plan.minutes());
         node.set("planned", Json.MAPPER.valueToTree(plan.planned()));

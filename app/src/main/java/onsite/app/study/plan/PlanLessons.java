@@ -108,8 +108,10 @@ final class PlanLessons {
         Optional<Lesson> ofTopic = prominence.topic(exercise).map(topic -> bySlug.get(topic.id()));
         List<Lesson> paths =
                 named.stream().filter(each -> withPaths.contains(each.id())).toList();
-        return ofTopic
-                .filter(paths::contains)
+        return paths.stream()
+                .filter(each -> each.practice().contains(exercise.id()))
+                .findFirst()
+                .or(() -> ofTopic.filter(paths::contains))
                 .or(() -> paths.stream().findFirst())
                 .or(() -> ofTopic)
                 .or(() -> progress.about(exercise.id()))

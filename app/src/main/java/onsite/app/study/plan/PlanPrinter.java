@@ -10,11 +10,11 @@ import java.util.Optional;
 import onsite.app.platform.registry.Recommendation;
 import onsite.app.platform.text.Terminal;
 import onsite.app.platform.text.TextLayout;
-import onsite.coach.plan.InterviewTarget;
 import onsite.coach.plan.Plan;
 import onsite.coach.plan.PlanDay;
 import onsite.coach.plan.StudyPhase;
 import onsite.coach.plan.StudySession;
+import onsite.coach.plan.StudyTime;
 import onsite.exercise.text.HumanFormat;
 
 /// Prints a plan in the terminal, one aligned line per session.
@@ -38,7 +38,8 @@ public final class PlanPrinter {
         out.println(terminal.paint()
                 .strong(HumanFormat.count(plan.days().size(), "study day")
                         + " of "
-                        + InterviewTarget.time(plan.target().minutesADay())
+                        + plan.target().time().words()
+ + (plan.target().time().byDay().isEmpty() ? "" : ",")
                         + (hasDate ? " until your " + interview + " on " : " until ")
                         + plan.target().interviews().getLast().date()));
         paragraphs(
@@ -69,7 +70,7 @@ public final class PlanPrinter {
                 out.println(terminal.paint().strong(phase.label()));
             }
             day(day, terminal);
-            Checklist.of(day, plan.target().minutesADay())
+            Checklist.of(day, plan.target().time().on(day.date()))
                     .overrun()
                     .ifPresent(sentence ->
                             out.println(" ".repeat(DATE) + terminal.paint().faint(sentence)));
@@ -109,8 +110,8 @@ public final class PlanPrinter {
 
     private static void standing(Plan plan, PrintStream out) {
         var standing = plan.standing();
-        String time = InterviewTarget.time(standing.actualMinutes()) + " of "
-                + InterviewTarget.time(standing.expectedMinutes());
+        String time = StudyTime.words(standing.actualMinutes()) + " of "
+                + StudyTime.words(standing.expectedMinutes());
         String problems =
                 standing.actualExercises() + " of " + HumanFormat.count(standing.expectedExercises(), "problem");
         out.println(TextLayout.padded("so far", LABEL) + time + ", " + problems);

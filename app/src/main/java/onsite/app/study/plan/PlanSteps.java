@@ -73,7 +73,7 @@ record PlanSteps(ExerciseRegistry exercises) {
                                 session.isAssessment()
                                         ? ASSESSMENT
                                         : MOCK + session.round().id());
-            case NEW, RETRY, REVIEW, READ, LESSON ->
+            case NEW, RETRY, REHEARSAL, REVIEW, READ, LESSON ->
                 ExerciseRegistry.address(session.items().getFirst());
         };
         List<String> items = session.items().stream().map(ExerciseId::text).toList();

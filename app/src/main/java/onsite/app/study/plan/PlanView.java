@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.app.platform.html.Form;
@@ -23,6 +24,7 @@ import onsite.coach.plan.Plan;
 import onsite.coach.plan.PlanDay;
 import onsite.coach.plan.PlanOutcome;
 import onsite.coach.plan.PlanProgress;
+import onsite.exercise.ExerciseId;
 import onsite.exercise.interview.Company;
 import onsite.exercise.interview.LoopPhase;
 import onsite.exercise.text.HumanFormat;
@@ -117,7 +119,7 @@ public record PlanView(
         if (day.date().equals(plan.from())) {
             return today;
         }
-        return Checklist.of(day, plan.target().minutesADay());
+        return Checklist.of(day, plan.target().time().on(day.date()));
     }
 
     /// The reasons for the steps that are still open.
@@ -130,10 +132,29 @@ public record PlanView(
         return new PlanReasons(open, reasons);
     }
 
+    /// How an exercise went the last time, if this is the day on which the plan brings it back; may be empty.
+    public String lastTime(Plan plan, PlanDay day, Step step) {
+        Predicate<ExerciseId> comesBackEarlier = id -> plan.days().stream()
+                .takeWhile(each -> each.date().isBefore(day.date()))
+                .flatMap(each -> each.sessions().stream())
+                .anyMatch(session -> session.items().contains(id));
+        return Optional.of(step)
+                .filter(RecommendationReasons::isRepeat)
+                .flatMap(PlanSteps::exercise)
+                .filter(comesBackEarlier.negate())
+                .map(id -> reasons.lastTime(id, day.date()))
+                .orElse("");
+    }
+
+    public boolean offersPlacement() {
+        return reasons.followsPaths();
+    }
+
     public String kind(Step step) {
         return switch (step.kind()) {
             case "retry" -> "Try again";
             case "review" -> "Review";
+            case "rehearsal" -> "Rehearsal";
             case "new" ->
                 step.ids().stream()
                         .findFirst()

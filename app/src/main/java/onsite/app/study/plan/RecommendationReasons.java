@@ -1,13 +1,18 @@
 package onsite.app.study.plan;
 
+import java.time.LocalDate;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import onsite.app.platform.practice.LessonProgress;
+import onsite.app.platform.practice.ReviewDates;
 import onsite.app.platform.problemlists.ProblemList;
 import onsite.app.platform.schedule.StoredInterviewTarget;
 import onsite.catalog.guide.Roadmap;
+import onsite.coach.evidence.HelpUsed;
 import onsite.coach.plan.StudySession;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.ExerciseInfo;
@@ -24,6 +29,8 @@ public final class RecommendationReasons {
     private final List<CompanyPrinciples> principles;
     private final Optional<ProblemList> list;
     private final Level level;
+    private final LessonProgress lessons;
+    private final ReviewDates dates;
 
     RecommendationReasons(
             StudyPlanService planning, Optional<StoredInterviewTarget> target, List<CompanyPrinciples> principles) {
@@ -31,6 +38,8 @@ public final class RecommendationReasons {
         this.themes = planning.content().questions().themes();
         this.companies = target.map(planning::companies).orElse(List.of());
         this.principles = principles;
+        this.lessons = planning.lessons();
+        this.dates = planning.reviewDates();
         this.list = target.flatMap(planning::list);
         this.level = target.map(StoredInterviewTarget::level).orElse(Level.SENIOR);
     }
@@ -39,10 +48,43 @@ public final class RecommendationReasons {
         return principles;
     }
 
-    /// Such as `On NeetCode 150. Trees: asked often, a must at every level.`; empty unless the step
-    /// is a new exercise.
+    /// Such as `On NeetCode 150. Trees: asked often, a must at every level.`; may be empty.
     public String of(DailyTodoList.Step step) {
+        if (isRepeat(step)) {
+            return PlanSteps.exercise(step).map(id -> lastTime(id, planning.today())).orElse("");
+        }
         return all(step).stream().map(Reason::withDetail).collect(Collectors.joining(" "));
+    }
+
+    boolean followsPaths() {
+        return list.filter(ProblemList::isPaths).isPresent();
+    }
+
+    static boolean isRepeat(DailyTodoList.Step step) {
+        return step.kind().equals(StudySession.Kind.REVIEW.id())
+                || step.kind().equals(StudySession.Kind.RETRY.id());
+    }
+
+    /// Names the help that an exercise took, and its due date if the plan has no room for it until a later day.
+    String lastTime(ExerciseId id, LocalDate day) {
+        var sentences = new StringJoiner(" ");
+        lessons.practiced().of(id).filter(known -> !known.last().wasImported()).ifPresent(known -> {
+            if (known.help() != HelpUsed.NONE) {
+                sentences.add("Last time, you solved it " + known.help().words() + ".");
+            }
+            if (dates.day(known).isBefore(day)) {
+                sentences.add("Due since " + PlanView.date(dates.day(known), "MMM d") + ".");
+            }
+        });
+        return sentences.toString();
+    }
+
+    private Reason listed(ProblemList on, ExerciseInfo exercise) {
+        return lessons.curriculum()
+                .pathOf(exercise.id())
+                .filter(_ -> on.isPaths())
+                .map(path -> new Reason(path.lesson().title(), "a step on its learning path", path.idea(exercise.id())))
+                .orElse(Reason.of("On " + on.name()));
     }
 
     List<Reason> all(DailyTodoList.Step step) {
@@ -58,14 +100,14 @@ public final class RecommendationReasons {
 
     private List<Reason> all(ExerciseInfo exercise) {
         return Stream.of(
-                        list.filter(each -> each.has(exercise)).map(each -> Reason.of("On " + each.name())),
+                        list.filter(each -> each.has(exercise)).map(each -> listed(each, exercise)),
                         askedAt(exercise.id()).map(Reason::of),
                         principle(exercise),
                         laterRound(exercise).map(Reason::of),
                         exercise.id().is(ExerciseId.PROBLEM)
                                 ? planning.prominence()
                                         .topic(exercise)
-                                        .filter(topic -> !reportsContradict(topic, exercise))
+                                        .filter(topic -> !followsPaths() && !reportsContradict(topic, exercise))
                                         .flatMap(RecommendationReasons::topic)
                                 : theme(exercise))
                 .flatMap(Optional::stream)

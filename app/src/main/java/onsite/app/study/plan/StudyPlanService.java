@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -22,6 +23,7 @@ import java.util.stream.Stream;
 import onsite.app.platform.practice.LessonProgress;
 import onsite.app.platform.practice.PracticeHistory;
 import onsite.app.platform.practice.PracticeSnapshot;
+import onsite.app.platform.practice.ReviewDates;
 import onsite.app.platform.problemlists.ProblemList;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.registry.Lesson;
@@ -38,22 +40,26 @@ import onsite.coach.loop.InterviewLoop;
 import onsite.coach.loop.RoundKind;
 import onsite.coach.memory.StudyDay;
 import onsite.coach.plan.InterviewTarget;
-import onsite.coach.plan.InterviewTargetValidator;
 import onsite.coach.plan.Plan;
 import onsite.coach.plan.PlanOutcome;
 import onsite.coach.plan.PlannableExercises;
 import onsite.coach.plan.Planner;
 import onsite.coach.plan.StudyHistory;
 import onsite.coach.plan.StudySession;
+import onsite.coach.plan.StudyTime;
 import onsite.coach.readiness.RoundReadiness;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.ExerciseInfo;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.Company;
+import onsite.exercise.interview.Level;
 import onsite.exercise.interview.LoopPhase;
 
 /// Builds one user's study plan from the exercises, roadmap, companies and practice history. Thread-safe.
 public final class StudyPlanService {
+    private static final int WEEKS_FOR_PATHS = 2;
+    private static final int EXERCISES_OF_A_BEGINNER = 20;
+
     private final LoadedContent content;
     private final InterviewContent interviews;
     private final FirstSight firstSight;
@@ -70,6 +76,12 @@ public final class StudyPlanService {
     private final SingleEntryCache<List<StudyHistory.Mock>> counted = new SingleEntryCache<>();
 
     private record Variant(boolean isOutline, boolean isTodayFixed) {}
+
+    /// What the planner is told about today.
+    ///
+    /// @param open the unfinished sessions of today's list, once it's fixed
+    /// @param minutesLeft what the candidate has said that they have, in place of their usual hours
+    private record Today(Optional<List<StudySession>> open, OptionalInt minutesLeft) {}
 
     public StudyPlanService(LoadedContent content, PracticeHistory practice, FirstSight firstSight, Clock clock) {
         this.content = content;
@@ -107,6 +119,10 @@ public final class StudyPlanService {
         return practice.zone();
     }
 
+    ReviewDates reviewDates() {
+        return practice.reviewDates();
+    }
+
     Instant now() {
         return clock.instant();
     }
@@ -137,14 +153,29 @@ public final class StudyPlanService {
     /// @param before the current target
     /// @throws InterviewTargetInput.InvalidTargetException if a value is invalid
     public StoredInterviewTarget read(InterviewTargetInput words, Optional<StoredInterviewTarget> before) {
+        StoredInterviewTarget read = parse(words, before);
+        return before.isEmpty() && words.list().isBlank() && suitsLearningPaths(read)
+                ? read.withList(Optional.of(ProblemList.PATHS), read.at())
+                : read;
+    }
+
+    private StoredInterviewTarget parse(InterviewTargetInput words, Optional<StoredInterviewTarget> before) {
         SortedSet<String> topics = new TreeSet<>(topics().keySet());
         return words.read(before, companies(), topics, lists(), today(), clock.instant());
     }
 
+    /// A junior who has solved little starts with the basics, unless the interview is too close for that.
+    private boolean suitsLearningPaths(StoredInterviewTarget target) {
+        return target.level() == Level.JUNIOR
+                && !target.date().isBefore(target.startedOn().plusWeeks(WEEKS_FOR_PATHS))
+                && practice.now().all(ExerciseId.PROBLEM).size() < EXERCISES_OF_A_BEGINNER
+                && lists.stream().anyMatch(ProblemList::isPaths);
+    }
+
     /// Parses a complete form, in which an empty field means "none" rather than "keep the previous value".
     StoredInterviewTarget replace(InterviewTargetInput words, Optional<StoredInterviewTarget> before) {
-        StoredInterviewTarget read = read(words, Optional.empty());
-        return before.map(old -> read.replacing(old, today())).orElse(read);
+        return before.map(old -> parse(words, Optional.empty()).replacing(old, today()))
+                .orElseGet(() -> read(words, before));
     }
 
     /// @throws InterviewTargetInput.InvalidTargetException if no plan is possible for it
@@ -159,8 +190,7 @@ public final class StudyPlanService {
                     "date", "You already have that interview on that day. Choose another date.");
         }
         if (plan(target) instanceof PlanOutcome.Refused(String sentence)) {
-            boolean time = InterviewTargetValidator.ofTime(target.minutesADay()).isPresent();
-            throw new InterviewTargetInput.InvalidTargetException(time ? "hours" : "date", sentence);
+            throw new InterviewTargetInput.InvalidTargetException("date", sentence);
         }
         return target;
     }
@@ -172,10 +202,11 @@ public final class StudyPlanService {
 
     /// @param open the unfinished sessions of today's list, once it's fixed
     PlanOutcome plan(StoredInterviewTarget target, Optional<List<StudySession>> open) {
-        return plan(target, open, new Variant(false, open.isPresent()));
+        return plan(target, new Today(open, OptionalInt.empty()), new Variant(false, open.isPresent()));
     }
 
-    private PlanOutcome plan(StoredInterviewTarget target, Optional<List<StudySession>> open, Variant variant) {
+    private PlanOutcome plan(StoredInterviewTarget target, Today given, Variant variant) {
+        Optional<List<StudySession>> open = given.open();
         PracticeSnapshot remembered = practice.now();
         LocalDate today = today();
         // A new instance whenever an exercise changes, even a card.
@@ -187,7 +218,7 @@ public final class StudyPlanService {
                 version,
                 today,
                 SingleEntryCache.identity(remembered),
-                open,
+                given,
                 list(target),
                 interviews(target),
                 lessons.finished(),
@@ -207,10 +238,14 @@ public final class StudyPlanService {
                     companies(target),
                     list(target),
                     proved,
+                    lessons,
                     planLessons.unread(lessons, exercises, interviews(target)));
+            StudyTime time = given.minutesLeft().isPresent()
+                    ? target.time().with(today, remembered.on(today).minutesInAll() + given.minutesLeft().getAsInt())
+                    : target.time();
             PlanOutcome outcome = open.isPresent()
-                    ? Planner.planAround(open.get(), target(target), chosen, history, today)
-                    : Planner.plan(target(target), chosen, history, today);
+                    ? Planner.planAround(open.get(), target(target, time), chosen, history, today)
+                    : Planner.plan(target(target, time), chosen, history, today);
             return proved && outcome instanceof Plan plan
                     ? plan.leavingOut("Easy problems, because you solve harder ones in time and without hints.")
                     : outcome;
@@ -248,7 +283,14 @@ public final class StudyPlanService {
     /// The same days and sessions as the plan, but a session of cards may name other cards. Its cost doesn't grow
     /// with the candidate's decks.
     PlanOutcome outline(StoredInterviewTarget target, Optional<List<StudySession>> open) {
-        return plan(target, open, new Variant(true, open.isPresent()));
+        return plan(target, new Today(open, OptionalInt.empty()), new Variant(true, open.isPresent()));
+    }
+
+    /// An [#outline] that is free to fill today.
+    ///
+    /// @param minutesLeft today, if that isn't the usual time
+    PlanOutcome outline(StoredInterviewTarget target, OptionalInt minutesLeft) {
+        return plan(target, new Today(Optional.empty(), minutesLeft), new Variant(true, false));
     }
 
     private List<ExerciseInfo> plannable(StoredInterviewTarget target, PracticeSnapshot remembered, Variant variant) {
@@ -339,7 +381,7 @@ public final class StudyPlanService {
                         .map(Company.unknown(new Slug(InterviewLoop.TYPICAL.id()), InterviewLoop.TYPICAL.name())::at));
     }
 
-    private InterviewTarget target(StoredInterviewTarget stored) {
+    private InterviewTarget target(StoredInterviewTarget stored, StudyTime time) {
         Set<LocalDate> off = new HashSet<>(stored.datesOff());
         List<InterviewTarget.Interview> later = new ArrayList<>();
         for (StoredInterviewTarget.Interview other : stored.others()) {
@@ -353,7 +395,7 @@ public final class StudyPlanService {
                 company(schedule().resolve(stored.interview())),
                 stored.level(),
                 stored.date(),
-                stored.minutesADay(),
+                time,
                 stored.daysOff(),
                 off,
                 stored.languages(),

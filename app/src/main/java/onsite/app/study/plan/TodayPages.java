@@ -24,6 +24,7 @@ import onsite.app.platform.context.UserContext;
 import onsite.app.platform.html.Html;
 import onsite.app.platform.practice.CompanyListProgress;
 import onsite.app.platform.practice.DueCardQueue;
+import onsite.app.platform.practice.ExerciseReviewState;
 import onsite.app.platform.practice.PracticeSnapshot;
 import onsite.app.platform.registry.ExerciseRegistry;
 import onsite.app.platform.registry.Recommendation;
@@ -31,11 +32,14 @@ import onsite.app.platform.rounds.UnfinishedMocks;
 import onsite.app.platform.schedule.ApplicationStore;
 import onsite.app.platform.schedule.StoredInterviewTarget;
 import onsite.app.platform.schedule.UpcomingInterview;
+import onsite.app.platform.text.Refusals;
+import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.app.platform.web.Routes;
 import onsite.app.study.plan.Checklist.Line;
 import onsite.app.study.plan.DailyTodoList.Step;
 import onsite.career.application.PastInterview;
+import onsite.coach.evidence.HelpUsed;
 import onsite.coach.plan.Plan;
 import onsite.coach.plan.StudySession;
 import onsite.exercise.ExerciseId;
@@ -50,6 +54,9 @@ public final class TodayPages implements Routes {
     private static final String PATH = "/today";
     private static final int UNFINISHED = 3;
     private static final int LISTS = 4;
+
+    /// Today offers the placement until they've solved this many problems. The plan always does.
+    private static final int PLACEMENT_UNTIL = 6;
 
     private final AppContext app;
     private final PerPersonCache<StudyPlanService> plans;
@@ -80,12 +87,21 @@ public final class TodayPages implements Routes {
     public void addTo(RoutesConfig routes) {
         routes.get(PATH, app.overview(this::show));
         routes.post(PATH + "/another", context -> change(context, TodaysList::pickAnother));
+        routes.post(PATH + "/time", this::fitInto);
         routes.post(PATH + "/finished", context -> change(context, TodaysList::finishNext));
     }
 
     private void change(Context context, Consumer<TodaysList> change) {
         change.accept(lists.of(app.user(context)));
         context.redirect(PATH, HttpStatus.SEE_OTHER);
+    }
+
+    private void fitInto(Context context) {
+        int minutes = FormParams.integer(context, "minutes");
+        if (!TodayView.MINUTES.contains(minutes)) {
+            throw Refusals.invalid("No such time", "Choose one of the times on the Today page.");
+        }
+        change(context, list -> list.fitInto(minutes));
     }
 
     private void show(UserContext user, Context context) {
@@ -104,6 +120,10 @@ public final class TodayPages implements Routes {
                 .filter(step -> next.map(Recommendation::address).equals(Optional.of(step.address())));
         Optional<Step> own = now.filter(step -> !step.kind().equals(TodaysList.FOLLOW_UP));
         String rest = practice.isEmpty() && target.isPresent() ? "Day off" : "All done";
+        boolean isStudyDay = target.filter(there -> there.date().isAfter(today) && !there.isOff(today))
+                .isPresent();
+        boolean offersPlacement = target.filter(StoredInterviewTarget::followsPaths).isPresent()
+                && remembered.all(ExerciseId.PROBLEM).size() < PLACEMENT_UNTIL;
         Checklist checklist = lists.of(user).checklist();
         boolean replaceable = own.filter(step -> !step.kind().equals(PracticeSuggester.CARDS))
                 .filter(step -> !step.exercises().isEmpty())
@@ -123,6 +143,8 @@ public final class TodayPages implements Routes {
                 lists.of(user).fixed().withinAWeek(),
                 list,
                 checklist.summary(),
+                isStudyDay,
+                offersPlacement,
                 now.flatMap(step ->
                         checklist.lessonFirst().map(Step::address).filter(lesson -> !lesson.equals(step.address()))),
                 target.map(there -> tomorrow(user, there, today)).orElse(""),
@@ -183,7 +205,15 @@ public final class TodayPages implements Routes {
             state = "now";
         }
         String note = "";
-        if (!line.isCards()) {
+        Optional<HelpUsed> help = PlanSteps.exercise(step)
+                .flatMap(remembered::of)
+                .map(ExerciseReviewState::help)
+                .filter(used -> line.done() && used != HelpUsed.NONE);
+        if (help.isPresent()) {
+            note = "Solved " + help.get().words();
+        } else if (step.kind().equals(StudySession.Kind.REHEARSAL.id())) {
+            note = "Rehearsal";
+        } else if (!line.isCards()) {
             note = exercise(user, step)
                     .map(user.exercises()::label)
                     .orElseGet(() -> lists.of(user).urgency(step));

@@ -24,6 +24,7 @@ import onsite.exercise.interview.Round;
 /// @param dates the interviews and deadlines of the next seven days
 /// @param list today's steps, in order
 /// @param summary such as `2 of 4 done, 1 h 20 min left`
+/// @param adjustable whether the candidate can say how much time they have today
 /// @param lesson the address of the lesson to read before the next step
 /// @param tomorrow a sentence on tomorrow's plan; empty if nothing is planned
 /// @param countdown empty without a plan
@@ -41,6 +42,8 @@ public record TodayView(
         UpcomingDates dates,
         List<Row> list,
         String summary,
+        boolean adjustable,
+        boolean offersPlacement,
         Optional<String> lesson,
         String tomorrow,
         Optional<Countdown> countdown,
@@ -52,6 +55,8 @@ public record TodayView(
         List<Link> unfinished,
         Optional<ProblemListProgress> problems,
         Html assigned) {
+    /// The times that the candidate can choose for the rest of the day.
+    public static final List<Integer> MINUTES = List.of(10, 20, 30, 45, 60, 90, 120, 180);
 
     public TodayView {
         list = List.copyOf(list);

@@ -44,7 +44,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Today's to-do list. It's created when the candidate first looks at it, and stays fixed until 4 a.m., so that they
-/// can finish it. Only a new target or interview changes it, and easy exercises leave it once they're outgrown.
+/// can finish it. Only a new target, a new interview or less time changes it, and easy exercises leave it once they're outgrown.
 ///
 /// Thread-safe.
 public final class TodaysList {
@@ -182,8 +182,9 @@ public final class TodaysList {
     }
 
     private OptionalInt minutesADay() {
+        Optional<Integer> chosen = kept().flatMap(DailyTodoList::minutes);
         return practice.target().filter(target -> !target.date().isBefore(planning.today())).stream()
-                .mapToInt(StoredInterviewTarget::minutesADay)
+                .mapToInt(target -> chosen.orElse(target.time().on(planning.today())))
                 .findFirst();
     }
 
@@ -253,37 +254,75 @@ public final class TodaysList {
                         .allMatch(id -> practice.exercises().find(id).isPresent() && !planning.hasOutgrown(id));
     }
 
-    private synchronized DailyTodoList list(PracticeSnapshot remembered) {
-        Optional<DailyTodoList> kept =
-                journal.entries(DailyTodoList.KIND).find(today()).map(JournalEntry::body);
-        Optional<StoredInterviewTarget> target = practice.target();
-        // Without a plan, the list follows the next interview among the applications.
-        Instant targetAt = target.map(StoredInterviewTarget::at)
+    private Optional<DailyTodoList> kept() {
+        return journal.entries(DailyTodoList.KIND).find(today()).map(JournalEntry::body);
+    }
+
+    /// Without a plan, the list follows the next interview among the applications.
+    private Instant targetAt() {
+        return practice.target()
+                .map(StoredInterviewTarget::at)
                 .or(suggestions::interviewDay)
                 .orElse(Instant.EPOCH);
-        if (kept.isPresent() && kept.get().targetAt().equals(targetAt)) {
+    }
+
+    private synchronized DailyTodoList list(PracticeSnapshot remembered) {
+        Optional<DailyTodoList> kept = kept();
+        if (kept.isPresent() && kept.get().targetAt().equals(targetAt())) {
             return kept.get();
         }
-        List<Step> steps = new ArrayList<>();
-        kept.stream()
+        return remake(remembered, kept.flatMap(DailyTodoList::minutes));
+    }
+
+    /// Replaces the open steps with as many as fit into these minutes.
+    synchronized void fitInto(int minutesLeft) {
+        PracticeSnapshot remembered = practice.now();
+        remake(remembered, Optional.of(minutesDone(remembered) + minutesLeft));
+    }
+
+    private List<Step> finished(PracticeSnapshot remembered) {
+        return kept().stream()
                 .flatMap(list -> list.steps().stream().filter(step -> isDone(step, list.steps(), remembered)))
-                .forEach(steps::add);
-        target
-                .filter(there -> !there.date().isBefore(planning.today()))
-                .map(this::planned)
+                .toList();
+    }
+
+    private int minutesDone(PracticeSnapshot remembered) {
+        return withLessons(finished(remembered), remembered).stream()
+                .mapToInt(line -> line.step().minutes())
+                .sum();
+    }
+
+    /// Makes today's list. Its finished steps stay.
+    ///
+    /// @param minutes see [DailyTodoList#minutes]
+    private DailyTodoList remake(PracticeSnapshot remembered, Optional<Integer> minutes) {
+        List<Step> steps = new ArrayList<>(finished(remembered));
+        OptionalInt minutesLeft = minutes.stream()
+                .mapToInt(all -> Math.max(0, all - minutesDone(remembered)))
+                .findFirst();
+        practice
+                .target()
+                .filter(target -> !target.date().isBefore(planning.today()))
+                .map(target -> planned(target, minutesLeft))
                 .orElseGet(() -> suggestions.steps(remembered))
                 .stream()
                 .filter(step -> steps.stream().noneMatch(s -> isSame(s, step)))
                 .toList()
                 .forEach(steps::add);
-        if (remembered.exercises().isEmpty()) { // newcomers want to start with a problem
+        if (startsWithAProblem(remembered)) {
             steps.sort(Comparator.comparing(step -> !isProblem(step)));
         }
-        var list = new DailyTodoList(steps, targetAt);
-        if (!steps.isEmpty()) {
+        var list = new DailyTodoList(steps, targetAt(), minutes);
+        if (!steps.isEmpty() || minutes.isPresent()) {
             keep(list);
         }
         return list;
+    }
+
+    /// Newcomers want to start with a problem, unless they've asked to be taught.
+    boolean startsWithAProblem(PracticeSnapshot remembered) {
+        return remembered.exercises().isEmpty()
+                && practice.target().filter(StoredInterviewTarget::followsPaths).isEmpty();
     }
 
     /// The list only decides whether today has cards. The review queue decides which, and the day's time how many.
@@ -321,8 +360,8 @@ public final class TodaysList {
     }
 
     /// The planner's steps for today; empty on a day off.
-    private List<Step> planned(StoredInterviewTarget target) {
-        List<Step> steps = planning.outline(target, Optional.empty()) instanceof Plan plan
+    private List<Step> planned(StoredInterviewTarget target, OptionalInt minutesLeft) {
+        List<Step> steps = planning.outline(target, minutesLeft) instanceof Plan plan
                 ? plan.on(planning.today()).map(PlanSteps::steps).orElse(List.of())
                 : List.of();
         // An exercise brings its own lesson along, and takes it away when it's replaced.
@@ -404,7 +443,7 @@ public final class TodaysList {
                         .toList())
                 .filter(steps -> overtime(steps, remembered) <= overtime(list.steps(), remembered))
                 .findFirst()
-                .ifPresent(steps -> keep(new DailyTodoList(steps, list.targetAt())));
+                .ifPresent(steps -> keep(list.with(steps)));
     }
 
     /// By how many minutes these steps and their lessons exceed the day.
@@ -421,7 +460,7 @@ public final class TodaysList {
         List<Step> steps = new ArrayList<>(list.steps());
         open().findFirst().filter(step -> step.exercises().isEmpty()).ifPresent(step -> {
             steps.set(steps.indexOf(step), step.finished());
-            keep(new DailyTodoList(steps, list.targetAt()));
+            keep(list.with(steps));
         });
     }
 }

@@ -45,7 +45,7 @@ public record WeeklyPracticeChart(String total, List<Bar> bars) {
                         .map(day -> bar(
                                 day,
                                 day.equals(today),
-                                target.filter(there -> isOff(there, day)).isPresent(),
+                                target.filter(there -> there.isOff(day)).isPresent(),
                                 done(remembered, day),
                                 planned(target, day),
                                 Math.max(most, 1)))
@@ -83,14 +83,9 @@ public record WeeklyPracticeChart(String total, List<Bar> bars) {
         return target.filter(there -> !day.isBefore(there.startedOn())
                         && !there.from(day.plusDays(1)).isEmpty())
                 .filter(there -> there.all().noneMatch(each -> each.date().equals(day)))
-                .filter(there -> !isOff(there, day))
-                .map(StoredInterviewTarget::minutesADay)
+                .filter(there -> !there.isOff(day))
+                .map(there -> there.time().on(day))
                 .orElse(0);
-    }
-
-    private static boolean isOff(StoredInterviewTarget target, LocalDate day) {
-        return target.daysOff().contains(day.getDayOfWeek())
-                || target.datesOff().contains(day);
     }
 
     /// Rounded to the nearest half hour.

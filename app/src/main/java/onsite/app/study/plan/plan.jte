@@ -31,6 +31,7 @@
     @if(PlanView.lacksRest(plan))<p id="no-rest">This plan has no days off. <a href="#target">Choose some</a></p>@endif
     @endif
     @if(view.list().isPresent())<p><a href="${view.list().get().address()}">${view.list().get().words()}</a></p>@endif
+    @if(view.offersPlacement())<p>Know some of this already? <a href="/placement">Skip what you know</a></p>@endif
   @for(var each : view.unplanned())
     <form method="post" action="/plan/interview" class="row muted">
       Your ${each.name()} is on ${PlanView.date(each.date(), "MMMM d")}.
@@ -72,7 +73,7 @@
           </li>
           @else
           <li>
-            !{var why = reasons.of(step);}
+            !{var why = (reasons.of(step) + " " + view.lastTime(plan, day, step)).strip();}
             <a href="${step.address()}">
               <span class="name">${step.title()}@if(!why.isEmpty())<small class="why">${why}</small>@endif</span>
               <small>${view.kind(step)}</small>
@@ -152,14 +153,20 @@
             label = "Level",
             options = @`@for(var option : view.form().levels())<option value="${option.value()}" selected="${option.chosen()}">${option.label()}</option>@endfor`)
         @template.platform.html.field(form = fields, name = "date", label = "Interview date", example = "Mar 12")
-        @template.platform.html.field(form = fields, name = "hours", label = "Hours per day")
+        @template.platform.html.field(form = fields, name = "hours", label = "Hours per day", hint = "Or weekdays, weekends: 1, 3")
         @template.platform.html.field(form = fields, name = "dates-off", label = "Dates off", example = "Dec 24, Dec 31", length = 2000)
         @template.platform.html.select(
             form = fields,
             name = "list",
             label = "Work through a list",
-            options = @`<option value="">No list</option>@for(var option : view.form().lists())<option value="${option.value()}" selected="${option.chosen()}">${option.label()}</option>@endfor`)
+            options = @`<option value="${view.outcome().isPresent() ? "none" : ""}">${view.outcome().isPresent() ? "No list" : "Let Onsite choose"}</option>@for(var option : view.form().lists())<option value="${option.value()}" selected="${option.chosen()}">${option.label()}</option>@endfor`)
       </div>
+      <fieldset class="hours-by-day">
+        <legend>Hours on days that differ</legend>
+        @for(var day : view.form().days().entrySet())
+        @template.platform.html.field(form = fields, name = day.getKey(), label = day.getValue(), length = 20)
+        @endfor
+      </fieldset>
       @template.study.plan.options(options = view.form().daysOff(), name = "off", legend = "Days off")
       @template.study.plan.options(options = view.form().languages(), name = "language", legend = "Languages")
       <details class="more"><summary>Skip topics you already know</summary>@template.study.plan.options(options = view.form().known(), name = "known", legend = "Topics")</details>

@@ -1,6 +1,7 @@
 @import onsite.app.platform.web.PageLayout
 @import onsite.app.platform.html.Icons
 @import onsite.app.study.plan.TodayView
+@import onsite.exercise.text.HumanFormat
 @param PageLayout chrome
 @param TodayView view
 @template.platform.web.layout(chrome = chrome, content = @`
@@ -112,6 +113,20 @@
       @endif
       @endfor
     </ol>
+    @endif
+    @if(view.adjustable())
+    <details class="more" id="time-today">
+      <summary>More or less time today?</summary>
+      <form method="post" action="/today/time" class="row" role="group" aria-labelledby="time-left">
+        <span id="time-left">I have</span>
+        @for(int minutes : TodayView.MINUTES)
+        <button class="small" name="minutes" value="${minutes}">${HumanFormat.minutes(minutes)}</button>
+        @endfor
+      </form>
+    </details>
+    @endif
+    @if(view.offersPlacement())
+    <p class="hint-line">Know some of this already? <a href="/placement">Skip what you know</a></p>
     @endif
     @if(view.countdown().isPresent())
     <p class="tomorrow">

@@ -62,6 +62,7 @@ public record ProgressPages(AppContext app, PerPersonCache<InterviewLoopReadines
         var view = new ProgressView(
                 weeks(remembered, today),
                 PracticeSummary.of(remembered, app.catalog(), today),
+                HelpedProblems.of(user.practice()),
                 retention(remembered, today),
                 coming(queue, cards, today),
                 ForgettingCurveChart.of(remembered.recall()),

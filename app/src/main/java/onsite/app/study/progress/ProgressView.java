@@ -19,6 +19,7 @@ import onsite.debrief.HabitTrend;
 public record ProgressView(
         List<Week> weeks,
         PracticeSummary practice,
+        HelpedProblems help,
         List<Recall> retention,
         List<Coming> coming,
         ForgettingCurveChart recall,

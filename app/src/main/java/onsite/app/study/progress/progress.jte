@@ -54,7 +54,7 @@
         @endif
         @if(view.practice().solved() > 0)
         <div>
-          <dt>${view.practice().solved() == 1 ? "problem" : "problems"} solved</dt>
+          <dt>${view.practice().solved() == 1 ? "problem" : "problems"} solved@if(!view.help().helped().isEmpty()): ${view.help().words()}@endif</dt>
           <dd>${view.practice().solved()}</dd>
         </div>
         @endif
@@ -64,6 +64,18 @@
   </section>
   @endif
   <div class="folds">
+    @if(!view.help().helped().isEmpty())
+    @template.platform.html.fold(
+        title = "Solved with help",
+        note = String.valueOf(view.help().helped().size()),
+        id = "helped",
+        content = @`
+    <ul class="tasks">
+      @for(var problem : view.help().helped())
+      <li><a href="${problem.address()}"><span class="name">${problem.name()}</span> <small>${problem.standing()}</small></a></li>
+      @endfor
+    </ul>`)
+    @endif
     @if(!view.mistakes().isEmpty())
     @template.platform.html.fold(title = "Mistakes that hints found", id = "mistakes", content = @`<div class="inside">
       @for(var mistake : view.mistakes())

@@ -9,6 +9,7 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import onsite.app.FeatureRegistry;
 import onsite.app.TestContent;
@@ -96,7 +97,7 @@ class StudyDaysTest {
         ExerciseReviewState card = review("2026-11-09T23:55", Rating.AGAIN, Rating.GOOD, Rating.GOOD);
         setClock(time);
 
-        assertThat(SelfRatingService.state(card, now, history.zone())).endsWith(words);
+        assertThat(new ReviewDates(Optional.empty(), history.zone(), now).standing(card)).endsWith(words);
     }
 
     /// Daylight saving time begins on March 29, and ends on October 25.

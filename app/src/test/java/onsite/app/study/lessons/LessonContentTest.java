@@ -7,9 +7,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import onsite.app.TestContent;
+import onsite.app.platform.answers.AnswerLevel;
+import onsite.app.platform.registry.Curriculum;
 import onsite.app.platform.registry.LearningPath;
 import onsite.app.platform.registry.Lesson;
 import onsite.app.platform.registry.LessonCatalog;
+import onsite.exercise.Difficulty;
 import onsite.exercise.Language;
 import org.junit.jupiter.api.Test;
 
@@ -60,13 +63,49 @@ class LessonContentTest {
         assertThat(catalog.paths()).extracting(LearningPath::lesson).isEqualTo(patterns());
         assertThat(catalog.paths()).allSatisfy(path -> {
             assertThat(path.problems())
-                    .hasSizeBetween(4, 8)
+                    .hasSizeBetween(4, 9)
                     .isEqualTo(path.lesson().practice());
             assertThat(path.lesson().exercises()).as("it solves none of them").containsAll(path.problems());
         });
         assertThat(catalog.paths().stream().flatMap(path -> path.problems().stream()))
                 .doesNotHaveDuplicates()
                 .allMatch(id -> TestContent.all().catalog().problem(id).isPresent());
+    }
+
+    @Test
+    void everyPathStartsWithThreeEasyProblems() {
+        assertThat(catalog.paths())
+                .allSatisfy(path -> assertThat(path.problems().subList(0, 3))
+                        .as(path.slug())
+                        .extracting(id -> TestContent.all().catalog().problem(id).orElseThrow().difficulty())
+                        .containsOnly(Difficulty.EASY));
+    }
+
+    @Test
+    void anEssentialPathBuildsOnlyOnEssentialOnesAndThePlacementHasRealProblems() {
+        Curriculum curriculum = catalog.curriculum();
+
+        assertThat(catalog.paths())
+                .filteredOn(curriculum::isEssential)
+                .isNotEmpty()
+                .allSatisfy(path -> assertThat(curriculum.before(path)).allMatch(curriculum::isEssential));
+        assertThat(curriculum.placement().keySet())
+                .isNotEmpty()
+                .allMatch(id -> TestContent.all().catalog().problem(id).isPresent());
+    }
+
+    @Test
+    void everyWorkedDesignAndStoryAnswersAtThreeLevels() {
+        for (AnswerLevel level : AnswerLevel.values()) {
+            assertThat(catalog.worked())
+                    .allSatisfy(worked -> assertThat(blocks(worked, new ArrayList<>()))
+                            .as(worked.file())
+                            .anyMatch(block -> block instanceof LessonBlock.Prose prose
+                                    && prose.html().text().contains("id=\"" + level.anchor() + "\"")));
+        }
+        assertThat(TestContent.all().interview().examples())
+                .hasSize(8)
+                .allMatch(story -> story.levels().isPresent());
     }
 
     @Test

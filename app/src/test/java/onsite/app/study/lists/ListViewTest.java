@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import onsite.app.platform.html.ExerciseThumbnail;
 import onsite.app.platform.practice.PracticeSnapshot;
+import onsite.app.platform.practice.ReviewDates;
 import onsite.app.platform.problemlists.SubmissionProgress;
 import onsite.app.platform.registry.ExercisesOfType;
 import onsite.app.platform.registry.PracticeArea;
@@ -72,8 +73,7 @@ class ListViewTest {
                 SubmissionProgress.of(List.of()),
                 Optional.empty(),
                 Set.of(),
-                Instant.EPOCH,
-                ZoneOffset.UTC);
+                new ReviewDates(Optional.empty(), ZoneOffset.UTC, Instant.EPOCH));
         return new ListViewBuilder(area, progress, Map.of(), new Paging(_ -> Optional.empty()))
                 .build(area.chapters(), Optional.of(next), Optional.empty(), 0, Optional.empty());
     }

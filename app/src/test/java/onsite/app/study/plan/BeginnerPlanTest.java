@@ -115,8 +115,7 @@ class BeginnerPlanTest {
 
             var today = Jsoup.parse(api.get("/today").body());
             assertThat(today.select("section.next a.primary").attr("href"))
-                    .isEqualTo("/problems/"
-                            + paths.getFirst().problems().getFirst().slug());
+                    .isEqualTo(paths.getFirst().lesson().address());
             assertThat(today.select(".tomorrow").text()).contains("Tomorrow").doesNotContain("Design");
         }
     }

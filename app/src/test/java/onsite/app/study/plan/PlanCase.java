@@ -109,7 +109,7 @@ record PlanCase(Company company, Level level, int days, Plan plan) {
     double minutes(Predicate<StudySession> which) {
         double minutes = 0;
         for (PlanDay day : plan.days()) {
-            int free = plan.target().minutesADay() - day.minutes();
+            int free = plan.target().time().usual() - day.minutes();
             for (StudySession session : day.sessions()) {
                 int debrief = session.kind() == Kind.MOCK ? Math.clamp(free, 0, 15) : 0;
                 free -= debrief;

@@ -126,7 +126,7 @@ class PlanRulesTest {
     @ParameterizedTest
     @MethodSource("all")
     void everyDayIsFullOfThingsThatExist(PlanCase each) {
-        int whole = each.plan().target().minutesADay();
+        int whole = each.plan().target().time().usual();
         // Cards don't pad a day, so the last ones, which have nothing new, can be shorter.
         assertThat(each.minutes()).isGreaterThanOrEqualTo(whole * each.size() * (each.days() == 9 ? 0.9 : 0.94));
         for (PlanDay day : each.plan().days()) {
@@ -151,7 +151,7 @@ class PlanRulesTest {
 
         assertThat(first.getFirst().round()).isEqualTo(RoundType.CODING);
         // With their lessons, a medium problem and a story take more than an hour.
-        if (each.plan().target().minutesADay() > 60) {
+        if (each.plan().target().time().usual() > 60) {
             assertThat(first)
                     .anyMatch(session -> session.kind() == Kind.NEW
                             && session.round() == RoundType.CODING

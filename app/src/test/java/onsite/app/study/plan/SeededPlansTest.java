@@ -48,7 +48,7 @@ class SeededPlansTest {
     @ParameterizedTest
     @MethodSource("plans")
     void noDayExceedsItsHoursExceptForASingleStepThatSaysSo(SeededPlan each) {
-        int hours = each.plan().target().minutesADay();
+        int hours = each.plan().target().time().usual();
         each.days().forEach((date, list) -> {
             int shown = list.lines().stream()
                     .mapToInt(line -> line.step().minutes())

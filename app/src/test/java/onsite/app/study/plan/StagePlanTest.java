@@ -23,6 +23,7 @@ import onsite.coach.plan.PlannableExercises;
 import onsite.coach.plan.Planner;
 import onsite.coach.plan.StudyHistory;
 import onsite.coach.plan.StudySession;
+import onsite.coach.plan.StudyTime;
 import onsite.coach.readiness.RoundReadiness;
 import onsite.exercise.Difficulty;
 import onsite.exercise.ExerciseId;
@@ -194,9 +195,9 @@ class StagePlanTest {
         StoredInterviewTarget stored = PlanCase.target(listed.slug(), Level.JUNIOR, 9, 120, Optional.empty());
         List<ExerciseInfo> all = list.planning().exercises().all().toList();
         PlannableExercises catalog =
-                list.planning().selection().choose(all, stored, List.of(listed), Optional.empty(), false, Lessons.NONE);
+                list.planning().selection().choose(all, stored, List.of(listed), Optional.empty(), false, list.planning().lessons(), Lessons.NONE);
         var target = new InterviewTarget(
-                Optional.of(listed), Level.JUNIOR, stored.date(), 120, Set.of(), Set.of(), Set.of(), List.of());
+                Optional.of(listed), Level.JUNIOR, stored.date(), StudyTime.of(120), Set.of(), Set.of(), Set.of(), List.of());
 
         var plan = (Plan) Planner.plan(
                 target, catalog, new StudyHistory(PlanCase.MONDAY, Map.of(), Map.of(), Map.of()), PlanCase.MONDAY);

@@ -15,11 +15,18 @@ public record StoryExample(
         String asks,
         String weak,
         String strong,
-        List<Difference> differences) {
+        List<Difference> differences,
+        Optional<Levels> levels) {
 
     /// @param weak a passage of the weak telling; empty if that has nothing about it
     /// @param strong a passage of the strong telling
     public record Difference(String name, Optional<String> weak, String strong, String why) {}
+
+    /// The hardest question of the story's theme, answered at three levels.
+    public record Levels(String asks, Answer mid, Answer senior, Answer staff) {}
+
+    /// @param shows what separates it from the answer one level below
+    public record Answer(String answer, String shows) {}
 
     public StoryExample {
         questions = List.copyOf(questions);

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import onsite.coach.memory.Rating;
 import onsite.exercise.text.HumanFormat;
 
@@ -20,6 +21,8 @@ public final class RatingRule {
     private static final int SUBMISSIONS_THAT_ARE_FINE = 2;
     private static final double SLOW = 1.5;
     private static final double QUICK = 0.5;
+    private static final Pattern NEEDED_HINTS = Pattern.compile("you needed \\d+ hint");
+    private static final String READ = "Again: you read the ";
 
     private RatingRule() {}
 
@@ -36,6 +39,14 @@ public final class RatingRule {
                                 + "."));
     }
 
+    /// The help that a rating's reason names. The reason is all that's stored of the evidence.
+    public static HelpUsed help(String reason) {
+        if (reason.startsWith(READ)) {
+            return HelpUsed.EDITORIAL;
+        }
+        return NEEDED_HINTS.matcher(reason).find() ? HelpUsed.HINTS : HelpUsed.NONE;
+    }
+
     private static Optional<RatedAttempt> again(AttemptEvidence evidence) {
         if (!evidence.accepted()) {
             return Optional.of(rated(
@@ -44,7 +55,7 @@ public final class RatingRule {
                             + "."));
         }
         if (evidence.editorialOpened()) {
-            return Optional.of(rated(Rating.AGAIN, "Again: you read the editorial before solving it."));
+            return Optional.of(rated(Rating.AGAIN, READ + "editorial before solving it."));
         }
         if (evidence.hints() >= HINTS_THAT_TELL_ALL) {
             return Optional.of(rated(Rating.AGAIN, "Again: you needed " + evidence.hints() + " hints."));

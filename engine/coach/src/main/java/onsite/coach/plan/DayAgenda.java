@@ -19,7 +19,8 @@ import onsite.exercise.interview.RoundType;
 /// The day being planned: its sessions so far, and its remaining minutes. Also carries each round type's time deficit,
 /// and what has been taught and practiced, from day to day.
 ///
-/// Nothing exceeds the day, except for one exercise or round that is longer than any day. That gets the day to itself.
+/// Nothing exceeds the day, except for one exercise or round that is longer than any day. That gets one of
+/// the longest days to itself.
 final class DayAgenda {
     /// The minimum length of a long session, in minutes.
     static final int LONG = 45;
@@ -85,6 +86,10 @@ final class DayAgenda {
 
     TimeAllocation shares() {
         return shares;
+    }
+
+    NextInterviewNeeds needs() {
+        return needs;
     }
 
     ReviewQueue reviews() {
@@ -169,8 +174,14 @@ final class DayAgenda {
     }
 
     void review(ExerciseInfo exercise) {
-        place(StudySession.of(Kind.REVIEW, exercise, again(exercise)));
-        reviewed += again(exercise);
+        int minutes = again(exercise);
+        place(StudySession.of(Kind.REVIEW, exercise, minutes));
+        reviewed += minutes;
+        reviews.practiced(exercise, date);
+    }
+
+    void rehearse(ExerciseInfo exercise, int minutes) {
+        place(StudySession.of(Kind.REHEARSAL, exercise, minutes));
         reviews.practiced(exercise, date);
     }
 
@@ -261,12 +272,13 @@ final class DayAgenda {
 
     /// Whether there's room for a single session.
     boolean fits(int minutes) {
-        return minutes <= rest || rest == timeline.minutesADay();
+        return minutes <= rest || (rest == whole() && rest == timeline.longestDay());
     }
 
     /// Whether an exercise and its lessons leave no room for the day's reviews.
     boolean fillsTheDay(ExerciseInfo exercise) {
-        return minutes(exercise) > whole() - limits.reviewMinutes();
+        int longest = Math.max(whole(), timeline.longestDay());
+        return minutes(exercise) > longest - new DailyLimits(longest).reviewMinutes();
     }
 
     boolean hasLong() {
@@ -287,8 +299,10 @@ final class DayAgenda {
         return fitsReview(Math.min(TimeEstimates.AGAIN_MIN, limits.reviewMinutes()));
     }
 
+    /// What took hints takes twice as long to repeat.
     int again(ExerciseInfo exercise) {
-        return Math.min(TimeEstimates.again(exercise), limits.reviewMinutes());
+        int minutes = Math.min(TimeEstimates.again(exercise), limits.reviewMinutes());
+        return reviews.wasHelped(exercise) ? 2 * minutes : minutes;
     }
 
     /// Whether this is the last study day, which gets no new material.

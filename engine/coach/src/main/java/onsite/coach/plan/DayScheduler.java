@@ -67,7 +67,7 @@ final class DayScheduler {
                 .add(each));
         this.coreStories = questions.stream()
                 .filter(QuestionSelector::isCoreStory)
-                .limit(timeline.size() * timeline.minutesADay() >= MINUTES_FOR_CORE_STORIES ? questions.size() : 0)
+                .limit(timeline.minutesFrom(0) >= MINUTES_FOR_CORE_STORIES ? questions.size() : 0)
                 .toList();
         this.cards = new CardScheduler(agenda, timeline, reading, cards);
         this.problemScheduler = new NewProblemScheduler(agenda, timeline, mocks, reviews, problems, this.cards);
@@ -93,10 +93,14 @@ final class DayScheduler {
         rehearse(mocks.loop(day));
         boolean caughtUp = retry();
         boolean bringsNew = caughtUp && day < timeline.newProblemDays();
+        mocks.single(day).forEach(this::mock);
+        boolean isLast = day == timeline.size() - 1;
+        if (!isLast) {
+            reviewOnTime();
+        }
         if (day == 0 && caughtUp) {
             while (!problemScheduler.hasMediumToday() && problemScheduler.next(Reason.OPENING)) {}
         }
-        mocks.single(day).forEach(this::mock);
         if (caughtUp) {
             prepareForMocks();
         }
@@ -109,6 +113,10 @@ final class DayScheduler {
                     && !agenda.hasPracticed(RoundType.BEHAVIORAL)) {
                 ask(RoundType.BEHAVIORAL);
             }
+        }
+        if (isLast) {
+            LastDayRehearsal.place(agenda);
+            reviewOnTime();
         }
         review(true);
         practice(bringsNew);
@@ -293,11 +301,11 @@ final class DayScheduler {
                 .toList();
     }
 
-    /// Schedules retries of failed problems after two study days, before anything new.
+    /// Schedules retries before anything new: on their due date, or after two study days if they have none.
     ///
     /// @return whether there was time for all
     private boolean retry() {
-        for (ExerciseInfo failed : reviews.failed(timeline.day(agenda.number() - 2))) {
+        for (ExerciseInfo failed : reviews.failed(timeline.day(agenda.number() - 2), agenda.date())) {
             if (!agenda.allows(failed)) {
                 continue;
             }
@@ -317,7 +325,8 @@ final class DayScheduler {
         // Only coding has enough exercises for any number of rounds.
         boolean hasEnough = type != RoundType.CODING
                 && mocks.done(type) + rehearsed.getOrDefault(type, 0) >= RoundReadiness.RESULTS_MAX;
-        if (fits && !hasEnough && !shares.kind(type).isAssessment() && isPreparedFor(type)) {
+        boolean isTooEarly = mocks.isTooEarly(agenda.number());
+        if (fits && !hasEnough && !isTooEarly && !shares.kind(type).isAssessment() && isPreparedFor(type)) {
             mock(shares.mock(type));
         }
     }
@@ -351,6 +360,15 @@ final class DayScheduler {
                 && !isAheadOfCoding
                 && !agenda.isLast()) {
             mock(type);
+        }
+    }
+
+    /// The pages have named this day for these reviews, so they may exceed the review budget.
+    private void reviewOnTime() {
+        for (ExerciseInfo due : reviews.fallingDue(timeline.day(agenda.number() - 1), agenda.date())) {
+            if (agenda.allows(due) && agenda.again(due) <= agenda.rest()) {
+                agenda.review(due);
+            }
         }
     }
 

@@ -13,14 +13,12 @@ import onsite.exercise.interview.Company;
 import onsite.exercise.interview.Level;
 import onsite.exercise.interview.LoopPhase;
 import onsite.exercise.interview.Round;
-import onsite.exercise.text.HumanFormat;
 
 /// The next interview that a candidate prepares for, and how much time they have. [InterviewTargetValidator] validates
 /// the values.
 ///
 /// @param company with only the rounds of this interview; empty for a typical loop
 /// @param date of the interview; nothing is planned on that day
-/// @param minutesADay on every study day
 /// @param daysOff weekly days off
 /// @param datesOff individual days off
 /// @param languages that the candidate interviews in
@@ -29,7 +27,7 @@ public record InterviewTarget(
         Optional<Company> company,
         Level level,
         LocalDate date,
-        int minutesADay,
+        StudyTime time,
         Set<DayOfWeek> daysOff,
         Set<LocalDate> datesOff,
         Set<Language> languages,
@@ -70,7 +68,7 @@ public record InterviewTarget(
                         next.company(),
                         level,
                         next.date(),
-                        minutesADay,
+                        time,
                         daysOff,
                         off,
                         languages,
@@ -89,13 +87,18 @@ public record InterviewTarget(
         return daysOff.contains(day.getDayOfWeek()) || datesOff.contains(day);
     }
 
-    /// Such as `1 hour 30 minutes`.
-    public static String time(int minutes) {
-        if (minutes % 60 == 0) {
-            return HumanFormat.count(minutes / 60, "hour");
-        }
-        return minutes < 60
-                ? minutes + " minutes"
-                : HumanFormat.count(minutes / 60, "hour") + " " + minutes % 60 + " minutes";
+    /// The mean of the study days in a week.
+    int minutesADay() {
+        return (int) time.week(daysOff).average().orElse(time.usual());
+    }
+
+    /// Whether a session fits a day. One that's longer than any day goes on the longest.
+    boolean hasRoom(LocalDate day, int minutes) {
+        return Math.min(minutes, longestDay()) <= time.on(day);
+    }
+
+    /// The minutes of the longest study day in a week.
+    int longestDay() {
+        return time.week(daysOff).max().orElse(time.usual());
     }
 }

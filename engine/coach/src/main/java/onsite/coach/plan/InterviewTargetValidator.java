@@ -3,6 +3,7 @@ package onsite.coach.plan;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
+import java.util.Set;
 
 /// Validates a plan's target. Each error is a sentence that includes the fix.
 public final class InterviewTargetValidator {
@@ -14,9 +15,13 @@ public final class InterviewTargetValidator {
 
     /// @return empty when nothing is wrong
     public static Optional<String> complaint(InterviewTarget target, LocalDate today) {
-        return ofTime(target.minutesADay())
+        return ofTime(target.time())
                 .or(() -> ofDate(target, today))
                 .or(() -> ofDistance(target.interviews().getLast().date(), today));
+    }
+
+    public static Optional<String> ofTime(StudyTime time) {
+        return time.week(Set.of()).boxed().flatMap(minutes -> ofTime(minutes).stream()).findFirst();
     }
 
     /// @param minutes per day

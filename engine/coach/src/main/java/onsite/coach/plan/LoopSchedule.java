@@ -2,6 +2,7 @@ package onsite.coach.plan;
 
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -63,6 +64,7 @@ final class LoopSchedule {
     private void placeSingle(Round round, List<LocalDate> days, List<LocalDate> free) {
         Stream.concat(free.reversed().stream(), days.reversed().stream())
                 .filter(day -> !day.equals(days.getFirst()) && !byDate.containsKey(day))
+                .filter(day -> target.hasRoom(day, round.minutes()))
                 .findFirst()
                 .ifPresent(day -> byDate.put(day, List.of(StudySession.mock(round))));
     }
@@ -71,25 +73,33 @@ final class LoopSchedule {
     /// @param since how many of the free days come after the previous interview
     private void placeLoop(Company company, List<LocalDate> free, List<LocalDate> usable, int since) {
         List<Round> rounds = company.usualRounds();
-        int day = target.minutesADay();
         int longest = rounds.stream().mapToInt(Round::minutes).max().orElseThrow();
-        // A quarter of the day is for other things, unless the previous interview leaves too few days.
-        int wanted = Math.max(day * 3 / 4 / longest, Math.ceilDiv(rounds.size(), Math.max(1, since)));
-        int perDay = Math.clamp(wanted, 1, Math.max(1, day / longest));
-        int days = Math.ceilDiv(rounds.size(), perDay);
-        // At least one day of practice comes first.
-        if (days >= free.size()
-                || days > usable.size()
-                || 3 * rounds.stream().mapToInt(Round::minutes).sum() > (free.size() + 1) * day) {
+        int leastPerDay = Math.ceilDiv(rounds.size(), Math.max(1, since));
+        List<LocalDate> slots = new ArrayList<>();
+        for (LocalDate day : usable.reversed()) {
+            // At least one day of practice comes first.
+            if (slots.size() < rounds.size() && target.hasRoom(day, longest) && !day.equals(free.getFirst())) {
+                slots.addAll(0, Collections.nCopies(roundsOn(day, longest, leastPerDay), day));
+            }
+        }
+        int minutes = free.stream().mapToInt(target.time()::on).sum() + target.minutesADay();
+        if (slots.size() < rounds.size()
+                || 3 * rounds.stream().mapToInt(Round::minutes).sum() > minutes) {
             leftOut.add(company);
             return;
         }
         for (int i = 0; i < rounds.size(); i++) {
             Round round = rounds.get(i);
             String title = "%s loop, round %d of %d: %s".formatted(company.name(), i + 1, rounds.size(), round.name());
-            byDate.computeIfAbsent(usable.get(usable.size() - days + i / perDay), _ -> new ArrayList<>())
+            byDate.computeIfAbsent(slots.get(i), _ -> new ArrayList<>())
                     .add(StudySession.inLoop(round, title, company.slug()));
         }
+    }
+
+    /// A quarter of the day is for other things, unless the previous interview leaves too few days.
+    private int roundsOn(LocalDate day, int roundMinutes, int least) {
+        int minutes = target.time().on(day);
+        return Math.clamp(Math.max(minutes * 3 / 4 / roundMinutes, least), 1, Math.max(1, minutes / roundMinutes));
     }
 
     /// Until the last interview.

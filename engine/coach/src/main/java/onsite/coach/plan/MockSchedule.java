@@ -10,7 +10,11 @@ import java.util.IntSummaryStatistics;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import onsite.coach.loop.RoundKind;
@@ -19,12 +23,16 @@ import onsite.exercise.interview.RoundType;
 
 /// Schedules mock rounds: few at first, one a day toward the end, and none on the last day. More are added until each
 /// type has as many as [RoundReadiness] needs, or until they take 30% of the time. Coding comes first. The rounds of a
-/// [LoopSchedule] replace those on their days.
+/// [LoopSchedule] replace those on their days. Longer days get their rounds first, and a day without room gets none.
 final class MockSchedule {
     /// How many of six days have a mock round, for each sixth of the plan.
     private static final int[] OF_SIX_DAYS = {0, 1, 1, 2, 3, 6};
 
     private static final double PART_MAX = 0.3;
+    private static final double PART_OF_LEARNERS = 0.2;
+
+    /// How far a round moves to get a longer day.
+    private static final int NEAR_DAYS = 3;
 
     /// With this many study days, one round comes early enough to learn from, however long the loop is.
     private static final int DAYS_FOR_AN_EARLY_ROUND = 10;
@@ -43,14 +51,18 @@ final class MockSchedule {
     private final Map<LocalDate, List<StudySession>> byDate = new HashMap<>();
     private final int firstDay;
 
+    /// A candidate who follows the learning paths has too little to be asked in the first half.
+    private final boolean isLearning;
+
     MockSchedule(
-            TimeAllocation shares, StudyCalendar timeline, LoopSchedule loops, StudyHistory history, LocalDate today) {
+            TimeAllocation shares, StudyCalendar timeline, LoopSchedule loops, StudyHistory history, LocalDate today, boolean isLearning) {
+        this.isLearning = isLearning;
         this.shares = shares;
         this.timeline = timeline;
         this.loops = loops;
         this.history = history;
         int now = timeline.before(today).size();
-        if (!timeline.isShort() && shares.rounds().keySet().stream().anyMatch(this::fitsADay)) {
+        if (!timeline.isShort() && !isLearning && shares.rounds().keySet().stream().anyMatch(this::fitsADay)) {
             addRegularSlots();
         }
         // The days are chosen as of the plan's start, so they stay put. Only missed rounds add new ones.
@@ -67,7 +79,18 @@ final class MockSchedule {
     }
 
     private boolean fitsADay(RoundType type) {
-        return shares.minutes(type) <= timeline.minutesADay();
+        return shares.minutes(type) <= timeline.longestDay();
+    }
+
+    /// Whether a day is free for any round.
+    private boolean isOpen(int day) {
+        return !isTooEarly(day)
+                && loop(day).isEmpty()
+                && shares.rounds().keySet().stream().anyMatch(type -> timeline.hasRoom(day, shares.minutes(type)));
+    }
+
+    boolean isTooEarly(int day) {
+        return isLearning && 2 * day < timeline.size();
     }
 
     private void addRegularSlots() {
@@ -76,9 +99,18 @@ final class MockSchedule {
             int before = sixths / 6;
             sixths += OF_SIX_DAYS[6 * day / timeline.size()];
             if (sixths / 6 > before && loop(day).isEmpty()) {
-                slots.add(day);
+                roomiestAround(day).ifPresent(slots::add);
             }
         }
+    }
+
+    /// That day, unless a longer one without a round is near.
+    private Optional<Integer> roomiestAround(int day) {
+        return IntStream.rangeClosed(Math.max(1, day - NEAR_DAYS), Math.min(timeline.size() - 2, day + NEAR_DAYS))
+                .filter(other -> other == day || timeline.minutes(other) > timeline.minutes(day))
+                .filter(other -> isOpen(other) && !slots.contains(other))
+                .boxed()
+                .max(Comparator.comparingInt(other -> timeline.minutes(other)));
     }
 
     /// The rounds of each type that were done before a date, or are in a loop from a study day on.
@@ -115,7 +147,7 @@ final class MockSchedule {
         if (lacking.getCount() == 0) {
             return;
         }
-        double minutes = PART_MAX * (timeline.size() - from) * timeline.minutesADay()
+        double minutes = (isLearning ? PART_OF_LEARNERS : PART_MAX) * timeline.minutesFrom(from)
                 - loopRounds(from)
                         .mapToInt(round -> withDebrief(round.minutes()))
                         .sum();
@@ -126,13 +158,22 @@ final class MockSchedule {
         int earliest = IntStream.of(1, from, Math.ceilDiv(timeline.size(), 4), timeline.size() - RECENT_DAYS)
                 .max()
                 .orElseThrow();
-        int perDay = 4 * lacking.getMax() <= timeline.minutesADay() ? 2 : 1;
-        for (int round = 0; round < perDay; round++) {
-            int taken = round;
-            List<Integer> free = IntStream.range(earliest, timeline.size() - 1)
-                    .filter(day -> loop(day).isEmpty() && Collections.frequency(slots, day) == taken)
-                    .boxed()
-                    .toList();
+        List<Integer> open = IntStream.range(earliest, timeline.size() - 1)
+                .filter(this::isOpen)
+                .boxed()
+                .toList();
+        spread(wanted, open.stream().filter(day -> !slots.contains(day)));
+        spread(wanted, open.stream()
+                        .filter(day -> Collections.frequency(slots, day) == 1)
+                        .filter(day -> 4 * lacking.getMax() <= timeline.minutes(day)));
+    }
+
+    /// Adds a slot to some of these days, until there are as many as wanted. It spreads them evenly over the longest
+    /// days, then over the next longest, and so on.
+    private void spread(int wanted, Stream<Integer> days) {
+        NavigableMap<Integer, List<Integer>> byMinutes =
+                days.collect(Collectors.groupingBy(day -> timeline.minutes(day), TreeMap::new, Collectors.toList()));
+        for (List<Integer> free : byMinutes.descendingMap().values()) {
             int count = Math.min(free.size(), wanted - slots.size());
             for (int i = 0; i < count; i++) {
                 slots.add(free.get((2 * i + 1) * free.size() / (2 * count)));
@@ -141,7 +182,7 @@ final class MockSchedule {
     }
 
     private int withDebrief(int minutes) {
-        return Math.max(minutes, Math.min(minutes + TimeEstimates.AGAIN, timeline.minutesADay()));
+        return Math.max(minutes, Math.min(minutes + TimeEstimates.AGAIN, timeline.longestDay()));
     }
 
     /// Types that readiness lacks come first. Beyond that, each appears in proportion to its share of the
@@ -151,6 +192,7 @@ final class MockSchedule {
             boolean isOpening = isFirstEver && byDate.isEmpty();
             shares.rounds().keySet().stream()
                     .filter(type -> lacking(type, counts) > 0 || fitsADay(type))
+                    .filter(type -> timeline.hasRoom(day, shares.minutes(type)))
                     .min(Comparator.comparing((RoundType type) -> !(isOpening && type == RoundType.CODING))
                             .thenComparing(type -> lacking(type, counts) == 0)
                             .thenComparingDouble(type -> turn(type, counts))
@@ -217,7 +259,7 @@ final class MockSchedule {
                 for (StudySession round : on(day).toList()) {
                     ahead.putIfAbsent(round.round(), free);
                 }
-                free += minutes(day) == 0 ? timeline.minutesADay() : 0;
+                free += minutes(day) == 0 ? timeline.minutes(day) : 0;
             }
         }
         return ahead;

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import onsite.exercise.Difficulty;
-import onsite.exercise.ExerciseId;
 import onsite.exercise.ExerciseInfo;
 
 /// The chosen problems that aren't scheduled yet, and their pacing.
@@ -22,23 +21,22 @@ final class NewProblemQueue {
     private final int end;
 
     private final boolean hasPlenty;
-    private final List<List<ExerciseId>> paths;
+    private final boolean followsPaths;
 
     /// @param problems in order
     /// @param begin the index of the first day to fill
     /// @param beginsHalfway whether hard ones begin halfway, not after 65% of the days
     /// @param hasPlenty whether there is more time than problems; then they are spread evenly
-    /// @param paths see [PlannableExercises#paths]
     NewProblemQueue(
             List<ExerciseInfo> problems,
-            List<List<ExerciseId>> paths,
+            boolean followsPaths,
             ReportedRanks reported,
             StudyCalendar timeline,
             int begin,
             boolean beginsHalfway,
             boolean hasPlenty) {
-        // The candidate's own list keeps its order, whatever the difficulty.
-        Predicate<ExerciseInfo> comesLate = each -> each.difficulty() == Difficulty.HARD && !reported.comesFirst(each);
+        // The candidate's own list and the learning paths keep their order, whatever the difficulty.
+        Predicate<ExerciseInfo> comesLate = each -> !followsPaths && each.difficulty() == Difficulty.HARD && !reported.comesFirst(each);
         problems.stream().filter(comesLate.negate()).forEach(others::add);
         problems.stream()
                 .filter(comesLate)
@@ -57,16 +55,16 @@ final class NewProblemQueue {
         this.end = timeline.newProblemDays();
 
         this.hasPlenty = hasPlenty;
-        this.paths = paths;
+        this.followsPaths = followsPaths;
     }
 
-    /// Whether the next problem is from the candidate's own list.
-    boolean followsAList() {
-        return !others.isEmpty() && reported.comesFirst(others.getFirst());
+    /// Whether no problem may overtake the next one, because that's from a learning path or the candidate's own list.
+    boolean keepsOrder() {
+        return followsPaths || (!others.isEmpty() && reported.comesFirst(others.getFirst()));
     }
 
     boolean followsPaths() {
-        return !paths.isEmpty();
+        return followsPaths;
     }
 
     boolean hasPlenty() {
@@ -81,16 +79,7 @@ final class NewProblemQueue {
     /// The easy and medium problems available on a day, in order. Empty if taking one would use them up too early.
     Stream<ExerciseInfo> others(int day) {
         int later = allOthers * (end - 1 - day) / Math.max(1, end - begin);
-        return !hasPlenty || others.size() + 6 > later ? others.stream().filter(this::isNextOnItsPath) : Stream.empty();
-    }
-
-    /// A short problem that would fill a gap mustn't overtake the one that it builds on.
-    private boolean isNextOnItsPath(ExerciseInfo problem) {
-        return paths.stream()
-                .filter(path -> path.contains(problem.id()))
-                .allMatch(path -> others.stream()
-                        .takeWhile(each -> !each.equals(problem))
-                        .noneMatch(each -> path.contains(each.id())));
+        return !hasPlenty || others.size() + 6 > later ? others.stream() : Stream.empty();
     }
 
     /// The hard problems available on a day. They are spread evenly, with a few days to spare.

@@ -73,7 +73,7 @@ final class NewProblemScheduler {
     boolean next(Reason reason) {
         // The first day should have a medium problem, even if the plan begins with many easy ones.
         boolean needsMedium = reason == Reason.OPENING
-                && !problems.followsAList()
+                && !problems.keepsOrder()
                 && solved.size() >= (agenda.whole() > OPENING_MINUTES ? 2 : 1);
         List<ExerciseInfo> next = problems.others(agenda.number())
                 .filter(each -> !needsMedium || !TimeEstimates.isEasy(each))
@@ -87,7 +87,7 @@ final class NewProblemScheduler {
         }
         // Only time that nothing else wants goes to a problem that isn't next. It mustn't open a topic out of turn.
         return reason == Reason.SPARE_TIME
-                && !problems.followsAList()
+                && !problems.keepsOrder()
                 && next.stream()
                         .skip(1)
                         .filter(each -> timeline.isShort() || agenda.minutes(each) == each.minutes())
@@ -136,9 +136,9 @@ final class NewProblemScheduler {
         int heavy = solved.size() - Collections.frequency(solved, Difficulty.EASY);
         int until =
                 timeline.isShort() ? timeline.size() : Math.min(agenda.number() + 1 + BACKLOG_DAYS, timeline.size());
-        long days = IntStream.range(agenda.number() + 1, until)
-                .filter(day -> mocks.minutes(day) + agenda.limits().reviewMinutes() <= agenda.whole())
-                .count();
+        int reviewMinutes = IntStream.range(agenda.number() + 1, until)
+                .map(this::reviewMinutes)
+                .sum();
         return solved.size() < agenda.limits().problems()
                 && (TimeEstimates.isEasy(problem) || heavy < agenda.limits().heavy())
                 && (problem.difficulty() != Difficulty.HARD
@@ -146,6 +146,12 @@ final class NewProblemScheduler {
                                 < agenda.limits().hard())
                 && (mediums < CORE_PROBLEMS
                         || reviews.backlog(agenda.date()) + agenda.again(problem)
-                                <= days * agenda.limits().reviewMinutes());
+                                <= reviewMinutes);
+    }
+
+    /// The time that a later day has for reviews.
+    private int reviewMinutes(int day) {
+        int minutes = new DailyLimits(timeline.minutes(day)).reviewMinutes();
+        return mocks.minutes(day) + minutes <= timeline.minutes(day) ? minutes : 0;
     }
 }

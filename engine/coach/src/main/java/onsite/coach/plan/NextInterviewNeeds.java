@@ -7,11 +7,13 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import onsite.exercise.ExerciseInfo;
 import onsite.exercise.interview.Company;
+import onsite.exercise.interview.Round;
 import onsite.exercise.interview.RoundType;
 
 /// What a candidate with several interviews needs for the next one, and for any others on its day.
 final class NextInterviewNeeds {
     private final boolean hasLater;
+    private final List<Round> rounds;
     private final Set<RoundType> types = EnumSet.noneOf(RoundType.class);
     private final Company.Favorites own;
     private final Company.Favorites later;
@@ -23,7 +25,8 @@ final class NextInterviewNeeds {
         hasLater = next.size() < target.interviews().size();
         own = favorites(next);
         later = favorites(byIsNext.getOrDefault(false, List.of()));
-        next.stream().flatMap(each -> each.rounds().stream()).forEach(round -> {
+        rounds = next.stream().flatMap(each -> each.rounds().stream()).toList();
+        rounds.forEach(round -> {
             types.add(round.type());
             types.addAll(round.also());
         });
@@ -40,6 +43,15 @@ final class NextInterviewNeeds {
                 .flatMap(each -> each.company().stream())
                 .map(Company::typical)
                 .reduce(Company.Favorites.NONE, Company.Favorites::and);
+    }
+
+    List<Round> rounds() {
+        return rounds;
+    }
+
+    /// Whether the company is known for an exercise.
+    boolean isAsked(ExerciseInfo exercise) {
+        return own.names(exercise.id());
     }
 
     boolean has(RoundType type) {

@@ -35,16 +35,16 @@ final class PlanShortfalls {
         return sentences;
     }
 
-    void missed(PlanProgress standing, int minutesADay) {
+    void missed(PlanProgress standing, StudyTime time) {
         int missed = standing.missedDays();
         if (missed == 0) {
             return;
         }
-        sentences.add("You missed %s of %s. The days ahead don't get longer: you still practice %s a day."
+        sentences.add("You missed %s of %s. The days ahead don't get longer: you still practice %s."
                 .formatted(
                         missed,
                         HumanFormat.count(standing.studyDays(), "study day"),
-                        InterviewTarget.time(minutesADay)));
+                        time.byDay().isEmpty() ? time.words() + " a day" : time.words()));
     }
 
     /// @param met exercises that are planned or were practiced
@@ -59,8 +59,11 @@ final class PlanShortfalls {
     }
 
     /// @param left problems of the candidate's list that are neither solved nor planned
-    void list(int left) {
-        if (left > 0) {
+    void list(int left, boolean isPaths) {
+        if (left > 0 && isPaths) {
+            sentences.add("You won't get to " + HumanFormat.count(left, "problem")
+                    + " on the learning paths. The plan starts with the patterns that are asked most.");
+        } else if (left > 0) {
             sentences.add("You won't get to "
                     + HumanFormat.count(left, "problem")
                     + " on your list. The plan has the ones that are asked most.");

@@ -1,7 +1,5 @@
 package onsite.coach.plan;
 
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +15,7 @@ import onsite.exercise.ExerciseInfo;
 /// @param list the problems that the candidate wants to work through before any others; may be empty
 /// @param seldom rarely asked problems, for plans that have time for all the others
 /// @param topics those of the roadmap that the candidate has to learn, in its order
-/// @param paths problems that build on each other, in learning order; empty unless the plan follows them
+/// @param paths in learning order; empty unless the plan follows them
 /// @param classics problems that many companies ask
 public record PlannableExercises(
         List<ExerciseInfo> exercises,
@@ -26,13 +24,25 @@ public record PlannableExercises(
         Set<ExerciseId> list,
         Set<ExerciseId> seldom,
         List<Topic> topics,
-        List<List<ExerciseId>> paths,
+        List<Path> paths,
         Set<ExerciseId> classics,
         Lessons lessons) {
 
     public record Topic(String name, List<ExerciseId> problems) {
         public Topic {
             problems = List.copyOf(problems);
+        }
+    }
+
+    /// The learning path of one pattern.
+    ///
+    /// @param steps problems that build on each other
+    /// @param essential whether even a short plan teaches it
+    /// @param related the problems on no path that need this pattern
+    public record Path(List<ExerciseId> steps, boolean essential, Set<ExerciseId> related) {
+        public Path {
+            steps = List.copyOf(steps);
+            related = Set.copyOf(related);
         }
     }
 
@@ -58,30 +68,8 @@ public record PlannableExercises(
         return places.getOrDefault(exercise.id(), 0);
     }
 
-    /// Puts the problems of the paths in learning order. Every third place goes to another problem, once the paths
-    /// have reached its topic.
-    List<ExerciseInfo> alongPaths(List<ExerciseInfo> problems) {
-        List<ExerciseId> order = paths.stream().flatMap(List::stream).toList();
-        List<ExerciseInfo> steps = problems.stream()
-                .filter(each -> order.contains(each.id()))
-                .sorted(Comparator.comparingInt(each -> order.indexOf(each.id())))
-                .toList();
-        var others = new ArrayList<>(problems);
-        others.removeAll(steps);
-        var sorted = new ArrayList<ExerciseInfo>();
-        for (int i = 0; i < steps.size(); i++) {
-            int reached = place(steps.get(i));
-            sorted.add(steps.get(i));
-            if (i % 2 == 1) {
-                others.stream()
-                        .filter(each -> place(each) <= reached)
-                        .findFirst()
-                        .filter(others::remove)
-                        .ifPresent(sorted::add);
-            }
-        }
-        sorted.addAll(others);
-        return sorted;
+    boolean followsPaths() {
+        return !paths.isEmpty();
     }
 
     private static void checkNew(Set<ExerciseId> ids, ExerciseId id) {

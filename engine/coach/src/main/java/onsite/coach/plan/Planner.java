@@ -67,7 +67,7 @@ public final class Planner {
         this.shares = TimeAllocation.of(served, timeline);
         this.typical = served.stream().map(each -> each.target().typical()).reduce(Favorites.NONE, Favorites::and);
         this.reported = ReportedRanks.of(served);
-        this.mocks = new MockSchedule(shares, timeline, loops, history, today);
+        this.mocks = new MockSchedule(shares, timeline, loops, history, today, catalog.followsPaths());
         this.lessons = catalog.lessons().without(history.past().keySet());
         this.reading = catalog.exercises().stream()
                 .filter(each -> shares.has(RoundType.CODE_REVIEW) && TimeEstimates.isCodeReview(each))
@@ -133,7 +133,7 @@ public final class Planner {
             return allDays();
         }
         int number = timeline.before(today).size();
-        int done = Math.min(history.minutesOn(today), target.minutesADay());
+        int done = Math.min(history.minutesOn(today), timeline.minutes(today));
         List<StudySession> sessions =
                 open.stream().map(each -> mocks.withRoundType(each, number)).toList();
         var first = new PlanDay(today, timeline.phase(number), done, sessions);
@@ -159,7 +159,6 @@ public final class Planner {
     }
 
     private List<PlanDay> ownDays() {
-
         List<ExerciseInfo> problems = coding().stream()
                 .filter(_ -> shares.has(RoundType.CODING))
                 .filter(each -> suitsLevel(each) || catalog.list().contains(each.id()))
@@ -172,32 +171,29 @@ public final class Planner {
         List<ExerciseInfo> questions = new QuestionSelector(target, catalog, history, shares, typical).questions();
         List<ExerciseInfo> cards = cards();
         Map<RoundType, Double> owed = owed();
-        var selector = new ShortPlanProblemSelector(catalog, problems, typical, reported, history);
-        IntFunction<List<ExerciseInfo>> select = isBroad()
-                ? new LongPlanProblemSelector(catalog, problems, selector, history)::choose
-                : selector::choose;
+        IntFunction<List<ExerciseInfo>> select = selector(problems);
         List<ExerciseInfo> listed = problems.stream()
                 .filter(each -> reported.comesFirst(each) && !history.past().containsKey(each.id()))
                 .sorted(Comparator.comparingInt(reported::of))
                 .toList();
         IntFunction<List<ExerciseInfo>> choose = count -> Stream.concat(
                         listed.stream(),
-                        count > listed.size() ? catalog.alongPaths(select.apply(count)).stream() : Stream.empty())
+                        count > listed.size() ? select.apply(count).stream() : Stream.empty())
                 .distinct()
                 .limit(count)
                 .toList();
         // Juniors, broad plans and a month with reported problems get more from a new problem than from a second
-        // review. Days of
-        // less than two hours have no room for second reviews anyway.
+        // review. Days of less than two hours have no room for second reviews anyway.
         boolean prefersMore = isBroad()
                 || !listed.isEmpty()
                 || (timeline.isAMonthAtMost() && problems.stream().anyMatch(reported::has))
                 || target.level() == Level.JUNIOR
                 || target.minutesADay() < 120;
 
-        int all = choose.apply(new DailyLimits(target.minutesADay()).problems()
-                        * timeline.from(today).size())
-                .size();
+        int most = timeline.from(today).stream()
+                .mapToInt(day -> new DailyLimits(timeline.minutes(day)).problems())
+                .sum();
+        int all = choose.apply(most).size();
         int fits = mostThatFit(all, count -> {
             DayScheduler days = days(choose.apply(count), false, questions, cards, owed);
             fill(days);
@@ -205,6 +201,14 @@ public final class Planner {
         });
         List<ExerciseInfo> chosen = choose.apply(fits);
         return fill(days(chosen, fits == all, questions, cards, owed));
+    }
+
+    private IntFunction<List<ExerciseInfo>> selector(List<ExerciseInfo> problems) {
+        if (catalog.followsPaths()) {
+            return new PathProblemSelector(catalog.paths(), problems, reported, history)::choose;
+        }
+        var selector = new ShortPlanProblemSelector(catalog, problems, typical, reported, history);
+        return isBroad() ? new LongPlanProblemSelector(catalog, problems, selector, history)::choose : selector::choose;
     }
 
     /// A binary search. Each count packs the days differently, so it also looks just past the first miss.
@@ -280,7 +284,7 @@ public final class Planner {
                 new CodeReviewSchedule(reading, history.past()),
                 new NewProblemQueue(
                         problems,
-                        catalog.paths(),
+                        catalog.followsPaths(),
                         reported,
                         timeline,
                         timeline.before(today).size(),
@@ -295,8 +299,8 @@ public final class Planner {
         List<PlanDay> filled = new ArrayList<>();
         int number = timeline.before(today).size();
         for (LocalDate date : timeline.from(today)) {
-            int done = Math.min(history.minutesOn(date), target.minutesADay());
-            int left = target.minutesADay() - done;
+            int done = Math.min(history.minutesOn(date), timeline.minutes(date));
+            int left = timeline.minutes(date) - done;
             filled.add(
                     new PlanDay(date, timeline.phase(number), done, left == 0 ? List.of() : days.fill(number, left)));
             number++;
@@ -319,9 +323,9 @@ public final class Planner {
     /// Each round type's time deficit: the minutes it should have had by today, minus those it got. Clamped to half
     /// a day, so that missed days don't crowd the next ones.
     private Map<RoundType, Double> owed() {
-        int past = timeline.before(today).size();
+        int past = plannedMinutes();
         Map<RoundType, Double> owed = new EnumMap<>(RoundType.class);
-        shares.parts().forEach((type, part) -> owed.put(type, part * past * target.minutesADay()));
+        shares.parts().forEach((type, part) -> owed.put(type, part * past));
         history.mocks().stream()
                 .filter(each -> !each.on().isBefore(history.startedOn()))
                 .forEach(each -> owed.merge(
@@ -338,6 +342,11 @@ public final class Planner {
         return owed;
     }
 
+    /// The minutes of the study days before today.
+    private int plannedMinutes() {
+        return timeline.before(today).stream().mapToInt(timeline::minutes).sum();
+    }
+
     private Plan plan(List<PlanDay> days) {
         List<ExerciseInfo> coding = coding();
         Set<ExerciseId> met = new HashSet<>(history.past().keySet());
@@ -350,8 +359,7 @@ public final class Planner {
                 own.stream().filter(each -> met.contains(each.id())).toList();
         PlanProgress standing = standing(planned.size(), solved);
         var shortfalls = new PlanShortfalls();
-        shortfalls.missed(standing, target.minutesADay());
-
+        shortfalls.missed(standing, target.time());
         shortfalls.sharedDays(target);
         shortfalls.rest(days);
         loops.leftOut().forEach(shortfalls::loop);
@@ -362,8 +370,8 @@ public final class Planner {
                 .anyMatch(round -> round.type() == RoundType.CODING)) {
             shortfalls.topics(catalog.topics(), met);
         }
-        shortfalls.list(
-                (int) catalog.list().stream().filter(id -> !met.contains(id)).count());
+        int leftOnList = (int) catalog.list().stream().filter(id -> !met.contains(id)).count();
+        shortfalls.list(leftOnList, catalog.followsPaths());
         return new Plan(target, today, days, DifficultyCounts.of(planned), standing, shortfalls.sentences());
     }
 
@@ -372,7 +380,7 @@ public final class Planner {
         return new PlanProgress(
                 past.size(),
                 (int) past.stream().filter(day -> history.minutesOn(day) == 0).count(),
-                past.size() * target.minutesADay(),
+                plannedMinutes(),
                 history.minutesDone().entrySet().stream()
                         .filter(entry -> !entry.getKey().isBefore(history.startedOn()))
                         .filter(entry -> entry.getKey().isBefore(today))

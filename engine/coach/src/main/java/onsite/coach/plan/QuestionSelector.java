@@ -114,7 +114,7 @@ record QuestionSelector(
                 .flatMap(each -> each.rounds().stream())
                 .anyMatch(round ->
                         round.type() == RoundType.DOMAIN || round.also().contains(RoundType.DOMAIN));
-        return exercise.minutes() <= target.minutesADay()
+        return exercise.minutes() <= target.longestDay()
                 && (hasRound || exercise.id().is(ExerciseId.QUESTION) || typical.names(exercise.id()));
     }
 

@@ -14,8 +14,9 @@ import onsite.exercise.ExerciseId;
 import onsite.exercise.ExerciseInfo;
 import org.jspecify.annotations.Nullable;
 
-/// The planner's review queue. Problems come back 2 to 6 days after the first attempt, and all but the easy ones once
-/// more 7 to 28 days later. Assumes that planned exercises go well.
+/// The planner's review queue. What the candidate has practiced comes back from its due date on, and keeps coming back
+/// while it takes help. Planned problems are assumed to go well: they come back 2 to 6 days after the first attempt,
+/// and all but the easy ones once more 10 to 28 days later.
 ///
 /// Every day of every trial plan queries this, so the lists are kept sorted.
 final class ReviewQueue {
@@ -43,23 +44,32 @@ final class ReviewQueue {
 
     /// @param place the exercise's index, which breaks ties
     /// @param on the epoch day of the last attempt
-    private record Done(
-            ExerciseInfo exercise, int place, boolean coding, long on, int times, boolean failed, boolean imported) {
+    private record Done(ExerciseInfo exercise, int place, boolean coding, long on, Past last) {
+        int times() {
+            return last.times();
+        }
+
+        /// Whether they have yet to repeat it on their own.
         boolean isFirst() {
-            return times == 1;
+            return times() == 1 || last.helped();
         }
 
         boolean getsReview() {
-            return coding && times < (TimeEstimates.isEasy(exercise) ? 2 : 3);
+            return coding && (last.helped() || times() < (TimeEstimates.isEasy(exercise) ? 2 : 3));
+        }
+
+        /// @param days the rest after anything but a first attempt, if it has no due date
+        long due(int days) {
+            return last.due().isPresent() ? last.due().get().toEpochDay() : on + (coding && isFirst() ? 2 : days);
         }
 
         /// The last day on which a problem should come back.
         long latest() {
-            return on + (isFirst() ? 6 : 28);
+            return due(10) + (isFirst() ? 4 : 18);
         }
 
         boolean isRested(long day, int days) {
-            return on + (coding && isFirst() ? 2 : days) <= day;
+            return due(days) <= day;
         }
     }
 
@@ -102,15 +112,8 @@ final class ReviewQueue {
     }
 
     private Done add(ExerciseInfo exercise, int place, Past last) {
-        var each = new Done(
-                exercise,
-                place,
-                TimeEstimates.isCoding(exercise),
-                last.on().toEpochDay(),
-                last.times(),
-                last.failed(),
-                last.imported());
-        if (each.failed()) {
+        var each = new Done(exercise, place, TimeEstimates.isCoding(exercise), last.on().toEpochDay(), last);
+        if (last.failed()) {
             insert(failed, each, BY_PLACE);
         } else {
             insert(solved, each, BY_TIMES);
@@ -132,17 +135,50 @@ final class ReviewQueue {
         sorted.add(-Collections.binarySearch(sorted, one, order) - 1, one);
     }
 
-    /// Problems that the candidate couldn't solve, and last tried on that day or earlier. Has at most one from
-    /// another site, because an import may bring dozens.
-    List<ExerciseInfo> failed(LocalDate until) {
-        long day = until.toEpochDay();
+    /// The problems that the candidate couldn't solve on their own, and should try again on a date. Has at most one
+    /// from another site, because an import may bring dozens.
+    ///
+    /// @param triedBy those without a due date were last tried on this day or earlier
+    List<ExerciseInfo> failed(LocalDate triedBy, LocalDate date) {
+        List<Done> ready = failed.stream()
+                .filter(each -> each.last()
+                        .due()
+                        .map(due -> !due.isAfter(date))
+                        .orElse(each.on() <= triedBy.toEpochDay()))
+                .toList();
         return Stream.concat(
-                        failed.stream().filter(each -> !each.imported() && each.on() <= day),
-                        failed.stream()
-                                .filter(each -> each.imported() && each.on() <= day)
-                                .limit(1))
+                        ready.stream().filter(each -> !each.last().imported()),
+                        ready.stream().filter(each -> each.last().imported()).limit(1))
                 .map(Done::exercise)
                 .toList();
+    }
+
+    /// The first reviews whose due date is after one day, up to another. Those that took help come first.
+    List<ExerciseInfo> fallingDue(LocalDate after, LocalDate until) {
+        return waiting.stream()
+                .takeWhile(Done::isFirst)
+                .filter(each -> each.last()
+                        .due()
+                        .filter(due -> due.isAfter(after) && !due.isAfter(until))
+                        .isPresent())
+                .sorted(Comparator.comparing(each -> !each.last().helped()))
+                .map(Done::exercise)
+                .toList();
+    }
+
+    /// The exercises that went well before a day, the longest ago first.
+    List<ExerciseInfo> solvedBefore(LocalDate date) {
+        return solved.stream()
+                .filter(each -> each.on() < date.toEpochDay())
+                .sorted(Comparator.comparing((Done each) -> each.last().imported())
+                        .thenComparingLong(Done::on))
+                .map(Done::exercise)
+                .toList();
+    }
+
+    boolean wasHelped(ExerciseInfo exercise) {
+        Done done = done(exercise);
+        return done != null && done.last().helped();
     }
 
     /// The problems due on a day, most urgent first, and those past their window last.
@@ -186,7 +222,7 @@ final class ReviewQueue {
     boolean keepsUp(LocalDate date) {
         long day = date.toEpochDay();
         long missed = waiting.stream()
-                .filter(each -> !each.isFirst() && !each.imported() && each.on() + 21 <= day)
+                .filter(each -> !each.isFirst() && !each.last().imported() && each.on() + 21 <= day)
                 .count();
         return missed
                 <= solved.stream()

@@ -2,6 +2,7 @@ package onsite.coach.plan;
 
 import java.time.LocalDate;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /// The study days of a plan, from its first day to the day before the interview.
 final class StudyCalendar {
@@ -12,19 +13,46 @@ final class StudyCalendar {
 
     private final List<LocalDate> studyDays;
     private final boolean isLong;
+    private final InterviewTarget target;
     private final int minutesADay;
+    private final int longestDay;
 
     StudyCalendar(InterviewTarget target, LocalDate startedOn) {
         LocalDate start = startedOn.isAfter(target.date()) ? target.date() : startedOn;
+        this.target = target;
         minutesADay = target.minutesADay();
+        longestDay = target.longestDay();
         isLong = start.plusDays(SIX_WEEKS).isBefore(target.date());
         studyDays = start.datesUntil(target.date())
                 .filter(day -> !target.isOff(day))
                 .toList();
     }
 
+    /// The mean over a week's study days.
     int minutesADay() {
         return minutesADay;
+    }
+
+    int longestDay() {
+        return longestDay;
+    }
+
+    int minutes(LocalDate day) {
+        return target.time().on(day);
+    }
+
+    /// @param number of the study day, from 0
+    int minutes(int number) {
+        return minutes(day(number));
+    }
+
+    /// The minutes of the study days from one on.
+    int minutesFrom(int number) {
+        return IntStream.range(number, size()).map(this::minutes).sum();
+    }
+
+    boolean hasRoom(int number, int minutes) {
+        return target.hasRoom(day(number), minutes);
     }
 
     int size() {

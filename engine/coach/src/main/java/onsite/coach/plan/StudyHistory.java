@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import onsite.coach.loop.RoundKind;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.interview.RoundType;
@@ -33,14 +34,17 @@ public record StudyHistory(
     /// @param times how often they finished it
     /// @param failed whether they couldn't solve it the last time, or only with the editorial
     /// @param imported whether the last attempt was on another site
-    public record Past(LocalDate on, int times, boolean failed, boolean imported) {
+    /// @param helped whether the last attempt took hints or the editorial
+    /// @param due the day on which it's due again; empty for attempts that are only planned, or have no rating
+    public record Past(
+            LocalDate on, int times, boolean failed, boolean imported, boolean helped, Optional<LocalDate> due) {
         public Past(LocalDate on, int times, boolean failed) {
-            this(on, times, failed, false);
+            this(on, times, failed, false, false, Optional.empty());
         }
 
         /// A copy for an attempt on another site. It's too late for a first review, so that counts as done.
         public Past elsewhere() {
-            return new Past(on, failed ? times : 2, failed, true);
+            return new Past(on, failed ? times : 2, failed, true, false, Optional.empty());
         }
     }
 

@@ -33,6 +33,8 @@ public record StudySession(
         RETRY,
         /// A timed round. The day keeps up to 15 more minutes free to go over it.
         MOCK,
+        /// A familiar exercise, done as in the interview, on the last day before it.
+        REHEARSAL,
         /// An exercise for the first time.
         NEW,
         /// An exercise that they did before, from an empty file.

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import onsite.coach.memory.Rating;
 import onsite.exercise.Difficulty;
 import org.junit.jupiter.api.Test;
@@ -25,6 +26,26 @@ class RatingRuleTest {
 
     private static RatedAttempt rated(AttemptEvidence evidence) {
         return RatingRule.rate(evidence);
+    }
+
+    @Test
+    void theReasonNamesTheHelpThatWasUsed() {
+        var random = new SplittableRandom(5);
+        for (int i = 0; i < 1_000; i++) {
+            var evidence = new AttemptEvidence(
+                    true,
+                    random.nextInt(1, 5),
+                    random.nextInt(5),
+                    random.nextInt(4) == 0,
+                    Optional.of(Duration.ofMinutes(random.nextInt(60))),
+                    Duration.ofMinutes(20),
+                    Optional.of(random.nextBoolean()),
+                    random.nextBoolean());
+            HelpUsed hints = evidence.hints() > 0 ? HelpUsed.HINTS : HelpUsed.NONE;
+
+            assertThat(RatingRule.help(RatingRule.rate(evidence).reason()))
+                    .isEqualTo(evidence.editorialOpened() ? HelpUsed.EDITORIAL : hints);
+        }
     }
 
     @Test

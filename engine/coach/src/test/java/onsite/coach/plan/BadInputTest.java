@@ -23,7 +23,7 @@ class BadInputTest {
 
     private InterviewTarget with(LocalDate date, int minutes, Set<DayOfWeek> daysOff) {
         return new InterviewTarget(
-                Optional.empty(), Level.SENIOR, date, minutes, daysOff, Set.of(), Set.of(), List.of());
+                Optional.empty(), Level.SENIOR, date, StudyTime.of(minutes), daysOff, Set.of(), Set.of(), List.of());
     }
 
     @Test

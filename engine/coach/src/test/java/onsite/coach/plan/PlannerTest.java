@@ -32,7 +32,7 @@ class PlannerTest {
                 Optional.empty(),
                 Level.SENIOR,
                 TODAY.plusDays(days),
-                minutes,
+                StudyTime.of(minutes),
                 Set.of(),
                 Set.of(),
                 Set.of(Language.JAVA),

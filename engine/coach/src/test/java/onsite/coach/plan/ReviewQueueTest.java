@@ -42,7 +42,7 @@ class ReviewQueueTest {
         for (LocalDate day : START.datesUntil(START.plusDays(40)).toList()) {
             assertThat(reviews.due(day)).isEqualTo(due(done, day));
             assertThat(reviews.again(day)).isEqualTo(again(done, day));
-            assertThat(reviews.failed(day))
+            assertThat(reviews.failed(day, day))
                     .isEqualTo(done.stream().filter(each -> at(each).failed()).toList());
 
             ExerciseInfo next = all.get(random.nextInt(all.size()));
@@ -63,7 +63,7 @@ class ReviewQueueTest {
         }
         var reviews = new ReviewQueue(all, past);
 
-        assertThat(reviews.failed(START)).hasSize(1);
+        assertThat(reviews.failed(START, START)).hasSize(1);
         assertThat(reviews.keepsUp(START)).isTrue();
         assertThat(reviews.due(START)).isNotEmpty().noneMatch(reviews::isFirst).noneMatch(TimeEstimates::isEasy);
     }

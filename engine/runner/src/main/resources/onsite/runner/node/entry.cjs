@@ -129,6 +129,12 @@ function declaredTypes({ text, bare }, name) {
   return declarations.filter((types) => types.length > 0).at(-1) ?? [];
 }
 
+/** What code calls a grid's rows, in loops and callbacks. @param {string} grid @param {string} bare */
+function rowNames(grid, bare) {
+  const named = new RegExp(`(\\w+)\\s+of\\s+${grid}\\b|\\b${grid}\\.\\w+\\(\\s*(?:function\\s*)?\\(?\\s*(\\w+)`, "g");
+  return ["row", ...[...bare.matchAll(named)].map(([, inLoop, inCallback]) => inLoop ?? inCallback)];
+}
+
 /**
  * Whether code expects arrays of characters, as on LeetCode, where the problem has strings. Without a declared type,
  * that shows when it assigns to a grid's cell, or calls a method that strings lack.
@@ -139,8 +145,8 @@ function takesCharacters({ name, type }, declared, bare) {
   if (depth < 0) return false;
   if (declared && /string|char/.test(declared)) return declared.split(/\[]|array</).length === depth + 2;
   if (!/^(grid|board|matrix|seats|tasks)$/.test(name)) return false;
-  const row = depth === 0 ? name : `(row|${name}\\[\\w+])`;
-  if (new RegExp(`\\b${row}\\.(join|map|forEach|fill|every|some|filter|reduce|sort)\\(`).test(bare)) return !/\.(split|charAt)\(/.test(bare);
+  const row = depth === 0 ? name : `(${[...rowNames(name, bare), `${name}\\[\\w+]`].join("|")})`;
+  if (new RegExp(`\\b${row}\\.(join|map|flatMap|forEach|fill|every|some|filter|reduce|sort)\\(`).test(bare)) return !/\.(split|charAt)\(/.test(bare);
   const assigns = /]\s*\[[^\n=]*]\s*=[^=]/.test(bare);
   return depth === 1 && assigns && !/\.(split|charAt)\(/.test(bare);
 }
@@ -149,7 +155,7 @@ function takesCharacters({ name, type }, declared, bare) {
 function longsFor(declared, bare) {
   if (declared.some((type) => type.includes("bigint"))) return "bigint";
   if (/\bBigInt\(/.test(bare)) return "either";
-  return /\b\d+n\b/.test(bare) && !declared.some((type) => type.includes("number")) ? "bigint" : "number";
+  return /\b\d+n\b|\bBigInt\./.test(bare) && !declared.some((type) => type.includes("number")) ? "bigint" : "number";
 }
 
 /** Returns a function that resets the variables that sloppy code created by assigning to them. */

@@ -1,0 +1,39 @@
+package onsite.app.platform.practice;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+import onsite.app.platform.schedule.StoredInterviewTarget;
+import onsite.app.platform.text.DurationFormat;
+import onsite.coach.evidence.HelpUsed;
+import onsite.coach.memory.StudyDay;
+
+/// Says when an exercise comes back. Every page asks this, and the plan starts from the same date.
+///
+/// @param target its days off postpone a review
+public record ReviewDates(Optional<StoredInterviewTarget> target, ZoneId zone, Instant now) {
+    /// The first study day on which it's due.
+    public LocalDate day(ExerciseReviewState known) {
+        LocalDate due = StudyDay.of(known.dueAt(zone), zone);
+        return target.map(plan -> plan.studyDayFrom(due)).orElse(due);
+    }
+
+    /// Such as `due in 8 days` or `due now`.
+    public String words(ExerciseReviewState known) {
+        Duration left = known.memory().interval().toDays() == 0
+                ? Duration.between(now, known.dueAt(zone))
+                : Duration.ofDays(ChronoUnit.DAYS.between(StudyDay.of(now, zone), day(known)));
+        return left.isPositive() ? "due in " + DurationFormat.words(left) : "due now";
+    }
+
+    /// Such as `Done 2 times, due in 8 days` or `Solved with hints, due in 1 day`.
+    public String standing(ExerciseReviewState known) {
+        String done = known.help() == HelpUsed.NONE
+                ? "Done " + (known.times() == 1 ? "once" : known.times() + " times")
+                : "Solved " + known.help().words();
+        return done + ", " + words(known);
+    }
+}
