@@ -1,13 +1,11 @@
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 final class ChatServer implements Messenger {
     private final Map<Mailbox, List<Message>> delivered = new HashMap<>();
-    private final Set<Block> blocks = new HashSet<>();
+    private final BlockList blocks = new BlockList();
 
     @Override
     public void send(String from, String to, String text) {
@@ -23,16 +21,16 @@ final class ChatServer implements Messenger {
 
     @Override
     public void block(String person, String other) {
-        blocks.add(new Block(person, other));
+        blocks.add(person, other);
     }
 
     @Override
     public void unblock(String person, String other) {
-        blocks.remove(new Block(person, other));
+        blocks.remove(person, other);
     }
 
     private void deliver(Message message, Mailbox mailbox) {
-        if (!blocks.contains(new Block(mailbox.owner(), message.from()))) {
+        if (blocks.allows(message, mailbox)) {
             delivered.computeIfAbsent(mailbox, _ -> new ArrayList<>()).add(message);
         }
     }

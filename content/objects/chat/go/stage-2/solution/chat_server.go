@@ -6,9 +6,24 @@ type mailbox struct{ owner, chat string }
 // block says that a person doesn't get messages from the other.
 type block struct{ person, other string }
 
+// blockList knows who has blocked whom.
+type blockList map[block]bool
+
+func (b blockList) add(person, other string) {
+	b[block{person, other}] = true
+}
+
+func (b blockList) remove(person, other string) {
+	delete(b, block{person, other})
+}
+
+func (b blockList) allows(message Message, box mailbox) bool {
+	return !b[block{box.owner, message.From}]
+}
+
 type ChatServer struct {
 	delivered map[mailbox][]Message
-	blocks    map[block]bool
+	blocks    blockList
 }
 
 var _ Messenger = (*ChatServer)(nil)
@@ -16,7 +31,7 @@ var _ Messenger = (*ChatServer)(nil)
 func NewChatServer() *ChatServer {
 	return &ChatServer{
 		delivered: map[mailbox][]Message{},
-		blocks:    map[block]bool{},
+		blocks:    blockList{},
 	}
 }
 
@@ -31,15 +46,15 @@ func (s *ChatServer) Read(reader, chat string) []Message {
 }
 
 func (s *ChatServer) Block(person, other string) {
-	s.blocks[block{person, other}] = true
+	s.blocks.add(person, other)
 }
 
 func (s *ChatServer) Unblock(person, other string) {
-	delete(s.blocks, block{person, other})
+	s.blocks.remove(person, other)
 }
 
 func (s *ChatServer) deliver(message Message, box mailbox) {
-	if s.blocks[block{box.owner, message.From}] {
+	if !s.blocks.allows(message, box) {
 		return
 	}
 	s.delivered[box] = append(s.delivered[box], message)

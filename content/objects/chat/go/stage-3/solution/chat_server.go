@@ -6,10 +6,44 @@ type mailbox struct{ owner, chat string }
 // block says that a person doesn't get messages from the other.
 type block struct{ person, other string }
 
+// blockList knows who has blocked whom.
+type blockList map[block]bool
+
+func (b blockList) add(person, other string) {
+	b[block{person, other}] = true
+}
+
+func (b blockList) remove(person, other string) {
+	delete(b, block{person, other})
+}
+
+func (b blockList) allows(message Message, box mailbox) bool {
+	return !b[block{box.owner, message.From}]
+}
+
+// directory knows the members of each group, and so where a message goes.
+type directory map[string][]string
+
+func (d directory) addGroup(name string, members []string) {
+	d[name] = append([]string(nil), members...)
+}
+
+func (d directory) mailboxes(from, to string) []mailbox {
+	members, isGroup := d[to]
+	if !isGroup {
+		return []mailbox{{from, to}, {to, from}}
+	}
+	var boxes []mailbox
+	for _, member := range members {
+		boxes = append(boxes, mailbox{member, to})
+	}
+	return boxes
+}
+
 type ChatServer struct {
 	delivered map[mailbox][]Message
-	blocks    map[block]bool
-	groups    map[string][]string
+	blocks    blockList
+	directory directory
 }
 
 var _ Messenger = (*ChatServer)(nil)
@@ -17,25 +51,20 @@ var _ Messenger = (*ChatServer)(nil)
 func NewChatServer() *ChatServer {
 	return &ChatServer{
 		delivered: map[mailbox][]Message{},
-		blocks:    map[block]bool{},
-		groups:    map[string][]string{},
+		blocks:    blockList{},
+		directory: directory{},
 	}
 }
 
 func (s *ChatServer) CreateGroup(name string, members []string) {
-	s.groups[name] = append([]string(nil), members...)
+	s.directory.addGroup(name, members)
 }
 
 func (s *ChatServer) Send(from, to, text string) {
 	message := Message{from, text}
-	if members, ok := s.groups[to]; ok {
-		for _, member := range members {
-			s.deliver(message, mailbox{member, to})
-		}
-		return
+	for _, box := range s.directory.mailboxes(from, to) {
+		s.deliver(message, box)
 	}
-	s.deliver(message, mailbox{from, to})
-	s.deliver(message, mailbox{to, from})
 }
 
 func (s *ChatServer) Read(reader, chat string) []Message {
@@ -43,15 +72,15 @@ func (s *ChatServer) Read(reader, chat string) []Message {
 }
 
 func (s *ChatServer) Block(person, other string) {
-	s.blocks[block{person, other}] = true
+	s.blocks.add(person, other)
 }
 
 func (s *ChatServer) Unblock(person, other string) {
-	delete(s.blocks, block{person, other})
+	s.blocks.remove(person, other)
 }
 
 func (s *ChatServer) deliver(message Message, box mailbox) {
-	if s.blocks[block{box.owner, message.From}] {
+	if !s.blocks.allows(message, box) {
 		return
 	}
 	s.delivered[box] = append(s.delivered[box], message)

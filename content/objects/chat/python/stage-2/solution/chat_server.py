@@ -12,10 +12,26 @@ class Mailbox(NamedTuple):
     chat: str
 
 
+class BlockList:
+    """Who has blocked whom."""
+
+    def __init__(self) -> None:
+        self._blocked: dict[str, set[str]] = defaultdict(set)
+
+    def add(self, person: str, other: str) -> None:
+        self._blocked[person].add(other)
+
+    def remove(self, person: str, other: str) -> None:
+        self._blocked[person].discard(other)
+
+    def allows(self, message: Message, mailbox: Mailbox) -> bool:
+        return message.sender not in self._blocked[mailbox.owner]
+
+
 class ChatServer(Messenger):
     def __init__(self) -> None:
         self._delivered: dict[Mailbox, list[Message]] = defaultdict(list)
-        self._blocked: dict[str, set[str]] = defaultdict(set)
+        self._blocks = BlockList()
 
     def send(self, sender: str, to: str, text: str) -> None:
         message = Message(sender, text)
@@ -26,12 +42,12 @@ class ChatServer(Messenger):
         return list(self._delivered.get(Mailbox(reader, chat), []))
 
     def block(self, person: str, other: str) -> None:
-        self._blocked[person].add(other)
+        self._blocks.add(person, other)
 
     def unblock(self, person: str, other: str) -> None:
-        self._blocked[person].discard(other)
+        self._blocks.remove(person, other)
 
     def _deliver(self, message: Message, mailbox: Mailbox) -> None:
-        if message.sender in self._blocked[mailbox.owner]:
+        if not self._blocks.allows(message, mailbox):
             return
         self._delivered[mailbox].append(message)

@@ -12,34 +12,61 @@ class Mailbox(NamedTuple):
     chat: str
 
 
+class BlockList:
+    """Who has blocked whom."""
+
+    def __init__(self) -> None:
+        self._blocked: dict[str, set[str]] = defaultdict(set)
+
+    def add(self, person: str, other: str) -> None:
+        self._blocked[person].add(other)
+
+    def remove(self, person: str, other: str) -> None:
+        self._blocked[person].discard(other)
+
+    def allows(self, message: Message, mailbox: Mailbox) -> bool:
+        return message.sender not in self._blocked[mailbox.owner]
+
+
+class Directory:
+    """Knows the groups, and so where a message goes."""
+
+    def __init__(self) -> None:
+        self._groups: dict[str, list[str]] = {}
+
+    def add_group(self, name: str, members: list[str]) -> None:
+        self._groups[name] = list(members)
+
+    def mailboxes(self, sender: str, to: str) -> list[Mailbox]:
+        if to in self._groups:
+            return [Mailbox(member, to) for member in self._groups[to]]
+        return [Mailbox(sender, to), Mailbox(to, sender)]
+
+
 class ChatServer(Messenger):
     def __init__(self) -> None:
         self._delivered: dict[Mailbox, list[Message]] = defaultdict(list)
-        self._blocked: dict[str, set[str]] = defaultdict(set)
-        self._groups: dict[str, list[str]] = {}
+        self._blocks = BlockList()
+        self._directory = Directory()
 
     def create_group(self, name: str, members: list[str]) -> None:
-        self._groups[name] = list(members)
+        self._directory.add_group(name, members)
 
     def send(self, sender: str, to: str, text: str) -> None:
         message = Message(sender, text)
-        if to in self._groups:
-            for member in self._groups[to]:
-                self._deliver(message, Mailbox(member, to))
-            return
-        self._deliver(message, Mailbox(sender, to))
-        self._deliver(message, Mailbox(to, sender))
+        for mailbox in self._directory.mailboxes(sender, to):
+            self._deliver(message, mailbox)
 
     def read(self, reader: str, chat: str) -> list[Message]:
         return list(self._delivered.get(Mailbox(reader, chat), []))
 
     def block(self, person: str, other: str) -> None:
-        self._blocked[person].add(other)
+        self._blocks.add(person, other)
 
     def unblock(self, person: str, other: str) -> None:
-        self._blocked[person].discard(other)
+        self._blocks.remove(person, other)
 
     def _deliver(self, message: Message, mailbox: Mailbox) -> None:
-        if message.sender in self._blocked[mailbox.owner]:
+        if not self._blocks.allows(message, mailbox):
             return
         self._delivered[mailbox].append(message)
