@@ -3,9 +3,11 @@ package onsite.objectdesign;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import onsite.exercise.Judgement;
 import onsite.objectdesign.review.DesignFlaw;
+import onsite.objectdesign.review.DesignPrinciple;
 
 /// A design review comment on a submission.
 ///
@@ -32,6 +34,13 @@ public record DesignReviewComment(String file, int line, String principle, Strin
                 .evidence(DesignEvidence.class)
                 .map(DesignEvidence::comments)
                 .orElse(List.of());
+    }
+
+    /// The comment that one class does everything, if the review made it.
+    public static Optional<DesignReviewComment> aboutGodClass(Judgement judgement) {
+        return of(judgement).stream()
+                .filter(comment -> comment.principle.equals(DesignPrinciple.DIVIDED_WORK.label()))
+                .findFirst();
     }
 
     /// The quote, or else the comment's own line.

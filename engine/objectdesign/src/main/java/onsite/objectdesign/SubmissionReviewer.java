@@ -54,13 +54,13 @@ record SubmissionReviewer(ExecutionSlot slot, DesignStage stage, SubmittedDesign
             return List.of();
         }
         if (stage.language() != Language.JAVA) {
-            return DesignReview.inSandbox(slot, stage.language(), files);
+            return DesignReview.inSandbox(slot, stage.language(), files, stage.number());
         }
         var given = new TreeMap<>(stage.given());
         given.keySet().removeAll(files.keySet());
         // Code that doesn't fit may be for other requirements, so our solution says nothing about its size.
         Map<String, String> reference = verdict == Verdict.COMPILE_ERROR ? Map.of() : stage.reference();
-        var review = new FutureTask<>(() -> DesignReview.ofJava(files, given, reference));
+        var review = new FutureTask<>(() -> DesignReview.ofJava(files, given, reference, stage.number()));
         Thread.ofVirtual().name("design-review").start(review);
         return review.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
     }

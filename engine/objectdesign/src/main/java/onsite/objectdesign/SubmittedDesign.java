@@ -19,12 +19,18 @@ public record SubmittedDesign(ObjectDesign design, DesignStage stage, Map<String
 
     /// The source files that the candidate wrote, without tests.
     public SortedMap<String, String> own() {
-        var own = new TreeMap<>(files);
-        own.entrySet()
-                .removeIf(file -> isCopy(file)
-                        || StageCompiler.isIgnored(stage.language(), file.getKey())
-                        || !file.getKey().endsWith("." + stage.language().extension()));
+        SortedMap<String, String> own = sources(stage.language(), files);
+        own.entrySet().removeIf(this::isCopy);
         return own;
+    }
+
+    /// A new map of the source files, without tests.
+    public static SortedMap<String, String> sources(Language language, Map<String, String> files) {
+        var sources = new TreeMap<>(files);
+        sources.keySet()
+                .removeIf(
+                        name -> StageCompiler.isIgnored(language, name) || !name.endsWith("." + language.extension()));
+        return sources;
     }
 
     /// Finds a file with a reserved name, unless it's a copy from any stage. The interviewer's file would replace it,

@@ -48,18 +48,18 @@ class ReviewInEveryLanguageTest {
         programRunner.close();
     }
 
-    private static List<DesignFlaw> review(Language language, Map<String, String> files, Map<String, String> given)
-            throws Exception {
+    private static List<DesignFlaw> review(
+            Language language, Map<String, String> files, Map<String, String> given, int stage) throws Exception {
         if (language == Language.JAVA) {
-            return DesignReview.ofJava(files, given, Map.of());
+            return DesignReview.ofJava(files, given, Map.of(), stage);
         }
         try (ExecutionSlot slot = programRunner.acquire(JudgingListener.NONE)) {
-            return DesignReview.inSandbox(slot, language, files);
+            return DesignReview.inSandbox(slot, language, files, stage);
         }
     }
 
     private static List<DesignFlaw> review(Language language, String source) throws Exception {
-        return review(language, Map.of("lot." + language.extension(), source), Map.of());
+        return review(language, Map.of("lot." + language.extension(), source), Map.of(), 1);
     }
 
     @Tag("long")
@@ -73,17 +73,77 @@ class ReviewInEveryLanguageTest {
         var missed = new ArrayList<String>();
         for (ObjectDesign design : designs) {
             for (DesignStage stage : design.stages()) {
-                review(language, stage.reference(), stage.given())
+                review(language, stage.reference(), stage.given(), stage.number())
                         .forEach(flaw -> accused.add(design.name() + ", stage " + stage.number() + ": " + flaw));
             }
             DesignStage last = design.stages().getLast();
-            if (review(language, last.tangled(), last.given()).isEmpty()) {
+            List<DesignFlaw> flaws = review(language, last.tangled(), last.given(), last.number());
+            if (flaws.isEmpty()) {
                 missed.add(design.name());
+            }
+            if (design.refactoring().isEmpty()) {
+                assertThat(flaws)
+                        .as(design.name())
+                        .extracting(DesignFlaw::principle)
+                        .contains(DesignPrinciple.DIVIDED_WORK);
             }
         }
 
         assertThat(accused).isEmpty();
         assertThat(missed).hasSizeLessThan((designs.size() + 1) / 2);
+    }
+
+    /// A class with five jobs, beside types that only hold data.
+    private static String oneClass(Language language) {
+        String method = switch (language) {
+            case JAVA -> "int JOB(int a) { if (a > JOB.size()) { JOB.add(a * 2 + 1); } return JOB.get(a - 1) / 3; }";
+            case PYTHON ->
+                " def JOB(s, a):\n  if a > len(s.JOB):\n   s.JOB.add(a * 2 + 1)\n  return s.JOB[a - 1] / 3\n";
+            default ->
+                "func (l *Lot) JOB(a int) int { if a > len(l.JOB) { l.JOB[a*2+1]++ }; return l.JOB[a-1] / 3 * a }\n";
+        };
+        String methods = Stream.of("spots", "fees", "holds", "fines", "passes")
+                .map(job -> method.replace("JOB", job))
+                .collect(Collectors.joining());
+        return switch (language) {
+            case JAVA -> """
+                    enum Kind { CAR, VAN }
+                    record Hold(int spot, int until) { Hold { Objects.checkIndex(spot, until); } }
+                    class Ticket {
+                        private int spot;
+                        int getSpot() { return spot; }
+                        void setSpot(int spot) { this.spot = spot; }
+                        public String toString() { return "Ticket " + spot + " of " + getClass().getName(); }
+                    }
+                    class Lot {""" + methods + "}";
+            case PYTHON -> """
+                    class Ticket:
+                        def __init__(self, spot):
+                            self._spot = spot
+                        @property
+                        def spot(self):
+                            return self._spot
+                    class Lot:
+                    """ + methods;
+            default -> """
+                    package main
+                    type Ticket struct{ spot int }
+                    func NewTicket(spot int) *Ticket { return &Ticket{spot: spot} }
+                    func (t *Ticket) Spot() int { return t.spot }
+                    """ + methods;
+        };
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"JAVA", "PYTHON", "GO"})
+    void oneClassBesideDataTypesDoesEverythingUnlessItIsAFirstStage(Language language) throws Exception {
+        var files = Map.of("lot." + language.extension(), oneClass(language));
+
+        assertThat(review(language, files, Map.of(), 4).getFirst().advice())
+                .startsWith("Lot does everything: it has all of your logic.");
+        assertThat(review(language, files, Map.of(), 1))
+                .extracting(DesignFlaw::principle)
+                .doesNotContain(DesignPrinciple.DIVIDED_WORK);
     }
 
     @Test

@@ -1,56 +1,99 @@
 package onsite.app.exercises.objectdesign;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import onsite.app.platform.report.ReportBlock;
 import onsite.app.platform.report.TerminalWriter;
+import onsite.exercise.Language;
 import onsite.exercise.text.HumanFormat;
 import onsite.objectdesign.DesignStage;
+import onsite.objectdesign.churn.CodeChurn;
 
-/// Compares how much code a requirement changed in the candidate's design, a good one and a tangled one.
+/// Compares how much existing logic a requirement changed in the candidate's design, a good one and a tangled one.
 ///
-/// @param good in the unit of `yours`
-/// @param tangled in the unit of `yours`
-public record CodeChurnFigure(CodeChurnMetric yours, int good, int tangled) implements ReportBlock.Figure {
-    /// Counts all three in lines if the candidate's code is too large to parse.
-    static CodeChurnFigure of(
-            Map<String, String> before, Map<String, String> after, DesignStage previous, DesignStage stage) {
-        CodeChurnMetric yours = CodeChurnMetric.between(ChurnUnit.of(stage.language()), before, after)
-                .or(() -> CodeChurnMetric.between(ChurnUnit.LINE, before, after))
-                .orElseThrow();
-        return new CodeChurnFigure(
-                yours,
-                changed(yours.unit(), previous.reference(), stage.reference()),
-                changed(yours.unit(), previous.tangled(), stage.tangled()));
+/// @param good statements
+/// @param tangled statements
+/// @param hasGodClass whether the review found that one class does everything
+public record CodeChurnFigure(CodeChurn yours, int good, int tangled, boolean hasGodClass)
+        implements ReportBlock.Figure {
+    static final String WHAT_COUNTS = "Fewer is better. Onsite counts the statements that you add, edit or remove"
+            + " inside existing methods. New classes and methods don't count, and neither do the calls that connect"
+            + " a new class, moved code, renaming or formatting.";
+
+    private static final int EDITS_MAX = 4;
+
+    /// Empty if the candidate's code is too long to compare.
+    static Optional<CodeChurnFigure> of(
+            Map<String, String> before,
+            Map<String, String> after,
+            DesignStage previous,
+            DesignStage stage,
+            boolean hasGodClass) {
+        Language language = stage.language();
+        return CodeChurn.between(language, before, after)
+                .map(yours -> new CodeChurnFigure(
+                        yours,
+                        changed(language, previous.reference(), stage.reference()),
+                        changed(language, previous.tangled(), stage.tangled()),
+                        hasGodClass));
     }
 
-    private static int changed(ChurnUnit unit, Map<String, String> before, Map<String, String> after) {
-        return CodeChurnMetric.between(unit, before, after)
-                .orElseThrow(() -> new IllegalStateException("the design's solution doesn't parse: " + after.keySet()))
+    private static int changed(Language language, Map<String, String> before, Map<String, String> after) {
+        return CodeChurn.between(language, before, after)
+                .orElseThrow(() -> new IllegalStateException("the design's solution is too long: " + after.keySet()))
                 .changed();
     }
 
+    /// Such as `You added 1 type and 2 methods. You changed 3 statements in ParkingLot.park().` May be empty.
+    static String describe(CodeChurn churn) {
+        var added = new ArrayList<String>();
+        if (churn.newTypes() > 0) {
+            added.add(HumanFormat.count(churn.newTypes(), "type"));
+        }
+        if (churn.newFunctions() > 0) {
+            added.add(HumanFormat.count(churn.newFunctions(), "method"));
+        }
+        var edits = new ArrayList<String>();
+        for (CodeChurn.Edit edit : churn.edits().stream().limit(EDITS_MAX).toList()) {
+            edits.add(HumanFormat.count(edit.statements(), "statement") + " in " + edit.function());
+        }
+        if (churn.edits().size() > EDITS_MAX) {
+            edits.add(HumanFormat.count(churn.edits().size() - EDITS_MAX, "more method"));
+        }
+        return (sentence("You added ", added) + " " + sentence("You changed ", edits)).strip();
+    }
+
+    private static String sentence(String start, List<String> parts) {
+        return parts.isEmpty() ? "" : start + HumanFormat.list(parts) + ".";
+    }
+
     public String title() {
-        return "This requirement changed "
-                + HumanFormat.count(yours.changed(), yours.unit().noun()) + " of your old code";
+        return yours.changed() == 0
+                ? "This requirement changed none of your existing logic"
+                : "This requirement changed " + HumanFormat.count(yours.changed(), "statement")
+                        + " of your existing logic";
+    }
+
+    /// What the candidate did, and what to make of the count. May be empty.
+    public String summary() {
+        return (describe(yours) + " " + caveat()).strip();
     }
 
     public String explanation() {
-        String counted = switch (yours.unit()) {
-            case STATEMENT ->
-                "Statements added, edited or removed in files that existed before, and statements copied from them."
-                        + " Declarations count, too. Formatting and comments don't.";
-            case LINE -> "Lines added or removed in files that existed before, and lines copied from them.";
-        };
-        String more = HumanFormat.count(yours.fresh(), "more " + yours.unit().noun());
-        return counted + (yours.fresh() == 0 ? "" : " New files have " + more + ".") + caveat();
+        return WHAT_COUNTS;
     }
 
     /// A good design may invest in one stage, and profit in a later one. A compact tangle changes little, too.
     private String caveat() {
-        if (tangled <= good) {
-            return " In this stage, a low count isn't a sign of a good design.";
+        if (hasGodClass) {
+            return "Whatever the count, one class does everything here, and that rules out a yes in a mock round.";
         }
-        return yours.changed() < tangled ? " This only measures change: a poor design can get a low count, too." : "";
+        if (tangled <= good) {
+            return "In this stage, a low count isn't a sign of a good design.";
+        }
+        return yours.changed() < tangled ? "This only measures change: a poor design can get a low count, too." : "";
     }
 
     @Override
@@ -60,7 +103,8 @@ public record CodeChurnFigure(CodeChurnMetric yours, int good, int tangled) impl
 
     @Override
     public void print(TerminalWriter out) {
-        String counts = "%s, %d in a good design, and %d in a tangled one.".formatted(title(), good, tangled);
-        out.paragraph(counts + caveat());
+        out.paragraph("%s. A good design changes %d, and a tangled one %d. %s"
+                .formatted(title(), good, tangled, summary())
+                .strip());
     }
 }

@@ -150,7 +150,9 @@ final class DesignReport {
         DesignStage previous = ObjectDesignEditorAdapter.stage(design, stage.number() - 1, stage.language());
         var blocks = new ArrayList<ReportBlock>();
         if (accepted) {
-            blocks.add(CodeChurnFigure.of(old.files(), graded.submission().files(), previous, stage));
+            boolean hasGodClass = DesignReviewComment.aboutGodClass(judgement).isPresent();
+            CodeChurnFigure.of(old.files(), graded.submission().files(), previous, stage, hasGodClass)
+                    .ifPresent(blocks::add);
         }
         for (ChangedFile file :
                 ChangedFile.between(old.files(), graded.submission().files())) {

@@ -164,6 +164,7 @@ public final class ObjectDesignType implements ExerciseType<ObjectDesign> {
                 RoundKind.builder("object-design", names().kind(), RoundType.OBJECT_DESIGN, RoundLength.fixed(60))
                         .menu(80, "Object design")
                         .draw(new ExerciseDraw.AsInLoop())
+                        .measure(new DesignMeasure())
                         .overMcp()
                         .build());
     }

@@ -2,10 +2,11 @@
 ///
 /// In: designs from `content/objects`, and the code submitted for each stage. Out: a stage in the editor
 /// ([ObjectDesignEditorAdapter]), and the result ([DesignReport]), with the [FailingScenario], a [ClassDiagram], and
-/// how much existing code the stage changed ([CodeChurnMetric]), in the language's [ChurnUnit].
-/// [ObjectDesignCliAdapter] adapts a design to the terminal commands.
+/// how much existing logic the stage changed ([CodeChurnFigure]). [DesignMeasure] finds a mock round's facts and
+/// ceiling, and [ObjectDesignCliAdapter] adapts a design to the terminal commands.
 ///
-/// `onsite.objectdesign` runs the scenarios, and `onsite.objectdesign.review` finds design flaws.
+/// `onsite.objectdesign` runs the scenarios, `onsite.objectdesign.review` finds design flaws, and
+/// `onsite.objectdesign.churn` counts changed logic.
 @NullMarked
 package onsite.app.exercises.objectdesign;
 

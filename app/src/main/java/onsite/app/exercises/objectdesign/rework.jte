@@ -8,5 +8,6 @@
     <div><dt>A good design</dt><dd><progress max="${most}" value="${view.good()}" aria-label="A good design"></progress>${view.good()}</dd></div>
     <div><dt>A tangled design</dt><dd><progress max="${most}" value="${view.tangled()}" aria-label="A tangled design"></progress>${view.tangled()}</dd></div>
   </dl>
+  @if(!view.summary().isEmpty())<p>${view.summary()}</p>@endif
   <p class="hint-line">${view.explanation()}</p>
 </section>

@@ -186,7 +186,7 @@ class ObjectDesignTest {
         assertThat(api.get("/submissions").body()).contains("Parking lot, stage 1");
         assertThat(submit("object:parking-lot-stage-2", stage(2).tangled(), "AC"))
                 .contains("Stage 2 passed", "A good design", "Changes in ParkingLot.java")
-                .contains("statements of your old code", "Formatting and comments");
+                .contains("of your existing logic", "New classes and methods don");
         assertThat(api.get("/submissions").body()).contains("Parking lot, stage 2");
     }
 

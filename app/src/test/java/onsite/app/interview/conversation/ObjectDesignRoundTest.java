@@ -6,10 +6,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import onsite.app.ApiClient;
 import onsite.app.RecordedCandidate.MovedClock;
 import onsite.app.RoundSample;
 import onsite.app.Server;
 import onsite.app.TestContext;
+import onsite.app.exercises.objectdesign.StagedSolution;
 import onsite.app.interview.room.RoundClient;
 import onsite.app.platform.command.CommandContext;
 import onsite.app.platform.registry.ExerciseStage;
@@ -71,6 +73,42 @@ class ObjectDesignRoundTest {
             assertThat(debrief.select("#both-designs svg.classes")).hasSize(2);
             assertThat(debrief.text()).contains("for the code alone");
             assertThat(debrief.select(".round-lines").text()).contains("new Object[]");
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void aClassForEachIdeaIsAYes(@TempDir Path home) throws Exception {
+        assertThat(debriefOf(StagedSolution.CLASS_FOR_EACH_IDEA, home))
+                .contains("counts as a yes", "Existing logic changed 0 statements", "No findings")
+                .doesNotContain("ParkingLot does everything", "The ceiling is");
+    }
+
+    @Test
+    @Tag("long")
+    void oneClassThatDoesEverythingCannotBeAYes(@TempDir Path home) throws Exception {
+        assertThat(debriefOf(StagedSolution.ONE_TIDY_CLASS, home))
+                .contains("The ceiling is **no**. One class does everything in your final code")
+                .contains("ParkingLot does everything", "Existing logic changed 6 statements")
+                .doesNotContain("counts as a yes");
+    }
+
+    /// Plays a whole round, and returns the debrief's text and the request for a reader.
+    private static String debriefOf(StagedSolution solution, Path home) throws Exception {
+        var clock = new MovedClock();
+        try (Server server = Server.start(TestContext.of(home, System.err, clock), 0)) {
+            ExerciseId design = ExerciseId.of("object:parking-lot");
+            var round = RoundClient.begin(server, RoundType.OBJECT_DESIGN, design, clock.instant());
+            round.say("The lot hands out tickets, and takes them back.");
+            for (int stage = 1; stage <= 4; stage++) {
+                clock.pass(Duration.ofMinutes(5));
+                String id = new ExerciseStage(design, stage).idAmong(4).shortText();
+                var body = Map.of("problem", id, "language", "java", "files", solution.at(stage));
+                var response = round.api().post("/api/v1/submissions", RecordJson.write(body));
+                assertThat(response.body()).contains("\"AC\"");
+                round.api().get("/api/v1/submissions/" + ApiClient.json(response).get("id").textValue() + "/events");
+            }
+            return round.request() + round.debrief();
         }
     }
 }

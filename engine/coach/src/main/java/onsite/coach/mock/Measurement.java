@@ -89,6 +89,29 @@ public record Measurement(Measured measured, boolean counts) {
                 counts);
     }
 
+    /// Adds what one kind of round measures besides the verdicts.
+    public Measurement withFacts(List<Fact> more) {
+        List<Fact> facts = Stream.concat(measured.facts().stream(), more.stream()).toList();
+        return new Measurement(new Measured(measured.headline(), facts, measured.ceiling(), measured.alone()), counts);
+    }
+
+    /// Caps the grade at no, with or without a reader, unless something else already has.
+    ///
+    /// @param reason a sentence, which joins the headline
+    public Measurement rulingOutYes(String reason) {
+        if (measured.rulesOutYes()) {
+            return this;
+        }
+        return new Measurement(
+                new Measured(
+                        Stream.concat(measured.headline().stream(), Stream.of(reason))
+                                .toList(),
+                        measured.facts(),
+                        Optional.of(new Ceiling(Grade.NO, reason)),
+                        measured.alone().map(_ -> Grade.NO)),
+                counts);
+    }
+
     /// For a round that only a reader can pass.
     public Measurement needingReader() {
         return new Measurement(

@@ -2,6 +2,8 @@ package onsite.objectdesign.review;
 
 /// The design principle that a finding violates, in order of priority.
 public enum DesignPrinciple {
+    /// Stored results are recognized by this label, so it can't change.
+    DIVIDED_WORK("Split up the work"),
     STATIC_STATE("Keep state in objects"),
     TYPED_DATA("Give data a type"),
     BEHAVIOR("Put code next to its data"),

@@ -36,23 +36,24 @@ public final class DesignReview {
     /// @param files the candidate's, by name
     /// @param given the interviewer's, by name
     /// @param reference a good solution, which shows how many types are enough
+    /// @param stage the one that the code is for, from 1
     public static List<DesignFlaw> ofJava(
-            Map<String, String> files, Map<String, String> given, Map<String, String> reference)
+            Map<String, String> files, Map<String, String> given, Map<String, String> reference, int stage)
             throws UnreadableCodeException {
         try {
             ParsedProgram program = ParsedProgram.read(files, given);
             Stream<DesignFlaw> ofJava = Stream.concat(RULES.stream(), Stream.of(new TooManyTypesRule(types(reference))))
                     .flatMap(rule -> rule.findings(program).stream());
-            return best(Stream.concat(ofJava, findings(JavaOutliner.outline(program))));
+            return best(Stream.concat(ofJava, findings(JavaOutliner.outline(program), stage)));
         } catch (StackOverflowError | IllegalStateException _) { // javac wraps its own
             throw UnreadableCodeException.tooDeep(); // an endless chain of calls, for example
         }
     }
 
-    /// Like [#ofJava], but code that can't be read has no findings.
+    /// Like [#ofJava], but for the first stage, and code that can't be read has no findings.
     static List<DesignFlaw> of(Map<String, String> files, Map<String, String> given, Map<String, String> reference) {
         try {
-            return ofJava(files, given, reference);
+            return ofJava(files, given, reference, 1);
         } catch (UnreadableCodeException _) {
             return List.of();
         }
@@ -61,12 +62,14 @@ public final class DesignReview {
     /// Reviews Python or Go.
     ///
     /// @param files the candidate's, by name; at least one
+    /// @param stage the one that the code is for, from 1
     /// @throws IOException if Onsite itself failed
-    public static List<DesignFlaw> inSandbox(ExecutionSlot slot, Language language, Map<String, String> files)
+    public static List<DesignFlaw> inSandbox(
+            ExecutionSlot slot, Language language, Map<String, String> files, int stage)
             throws UnreadableCodeException, IOException, InterruptedException {
         requireShort(files);
         Outline outline = SandboxedOutliner.outline(slot, language, files);
-        return best(Stream.concat(findings(outline), RepeatedBranchingRule.findings(outline).stream()));
+        return best(Stream.concat(findings(outline, stage), RepeatedBranchingRule.findings(outline).stream()));
     }
 
     static void requireShort(Map<String, String> files) throws UnreadableCodeException {
@@ -75,8 +78,9 @@ public final class DesignReview {
         }
     }
 
-    private static Stream<DesignFlaw> findings(Outline outline) {
+    private static Stream<DesignFlaw> findings(Outline outline, int stage) {
         return Stream.of(
+                        GodClassRule.findings(outline, stage),
                         UntypedDataRule.findings(outline),
                         StringlyTypedRule.findings(outline),
                         DistantWriteRule.findings(outline),

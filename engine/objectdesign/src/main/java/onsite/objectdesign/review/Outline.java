@@ -50,10 +50,6 @@ record Outline(List<Type> types) {
         List<Member> methods() {
             return functions.stream().filter(each -> !each.isConstructor()).toList();
         }
-
-        int statements() {
-            return functions.stream().mapToInt(Member::statements).sum();
-        }
     }
 
     /// A field or a function.

@@ -37,15 +37,6 @@ record ParsedProgram(List<DeclaredType> own, List<DeclaredType> given, SourcePos
     /// Deeper nesting costs the parser and the rules far more time and memory than the code's length suggests.
     private static final int NESTING_MAX = 40;
 
-    /// @return empty if the code has syntax errors, or is very long or deeply nested
-    static Optional<ParsedProgram> parse(Map<String, String> files, Map<String, String> given) {
-        try {
-            return Optional.of(read(files, given));
-        } catch (UnreadableCodeException _) {
-            return Optional.empty();
-        }
-    }
-
     static ParsedProgram read(Map<String, String> files, Map<String, String> given) throws UnreadableCodeException {
         DesignReview.requireShort(files);
         if (files.values().stream().anyMatch(text -> nesting(text) > NESTING_MAX)) {

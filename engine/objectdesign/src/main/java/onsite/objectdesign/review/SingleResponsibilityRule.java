@@ -20,22 +20,15 @@ import onsite.objectdesign.review.OutlineNode.Kind;
 ///
 /// - Three or more collections are looked up by the same key, which points to a missing class.
 /// - The methods form two groups that share neither a field nor a call, and both change fields.
-/// - One large class has nearly all the logic, and changes many fields.
 final class SingleResponsibilityRule {
     private static final int COLLECTIONS_MIN = 3;
     private static final int JOB_STATEMENTS_MIN = 4;
 
-    private static final int LARGE_FIELDS_MIN = 6;
-    private static final int LARGE_STATEMENTS_MIN = 40;
-    private static final double LARGE_SHARE_MIN = 0.85;
-
     private SingleResponsibilityRule() {}
 
     static List<DesignFlaw> findings(Outline outline) {
-        int statements =
-                outline.types().stream().mapToInt(Outline.Type::statements).sum();
         return outline.types().stream()
-                .flatMap(type -> parallel(type).or(() -> separate(type)).or(() -> large(type, statements)).stream())
+                .flatMap(type -> parallel(type).or(() -> separate(type)).stream())
                 .toList();
     }
 
@@ -88,25 +81,6 @@ final class SingleResponsibilityRule {
                                         .toList()),
                                 type.name(),
                                 names(fields(type, second.members))));
-    }
-
-    /// @param all the statements of the whole design
-    private static Optional<DesignFlaw> large(Outline.Type type, int all) {
-        List<Member> changing = fields(
-                type,
-                type.methods().stream().flatMap(each -> each.changes().stream()).collect(Collectors.toSet()));
-        int own = type.statements();
-        if (changing.size() < LARGE_FIELDS_MIN || own < LARGE_STATEMENTS_MIN || own < LARGE_SHARE_MIN * all) {
-            return Optional.empty();
-        }
-        return finding(
-                changing,
-                "%s has %s logic, and changes %d fields: %s. Give the fields that change together a class of their own."
-                        .formatted(
-                                type.name(),
-                                own == all ? "all your" : "nearly all your",
-                                changing.size(),
-                                names(changing)));
     }
 
     private static List<Member> fields(Outline.Type type, Set<String> names) {

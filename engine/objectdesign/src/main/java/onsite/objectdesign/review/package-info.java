@@ -4,8 +4,6 @@
 /// [JavaOutliner] and [SandboxedOutliner] turn Java, Python and Go into one [Outline], which the shared rules read. A
 /// rule that needs javac's own trees implements [DesignReviewRule]. To add either, list it in [DesignReview].
 /// `docs/design-review.md` lists the rules. A rule that isn't sure reports nothing: a false positive is a bug.
-///
-/// [JavaStatements] splits code into statements with the same parser, for counting how much of it a stage changed.
 @NullMarked
 package onsite.objectdesign.review;
 

@@ -1,0 +1,6 @@
+import java.time.*;
+import java.util.*;
+
+interface Tariff {
+    long fee(Duration stay);
+}

@@ -1,0 +1,4 @@
+import java.time.*;
+import java.util.*;
+
+record Ticket(Spot spot, Vehicle vehicle, Instant arrival) {}
