@@ -15,10 +15,10 @@ hints:
   - Try starting with the largest file in the first example, and with the smallest in the second. What goes wrong?
   - Decide on one file at a time. What do you need to know about your earlier decisions?
   - Let best[room] be the most you can fit into that much room with the files so far. How can one more file improve it?
-  - This is a 0/1 knapsack in which a file's size is both its weight and its value. For each file, loop over the room downward, and compare best[room] with size + best[room - size].
+  - This is a 0/1 knapsack in which a file's size is both its weight and its value. For each file, loop from the capacity downward, and compare best[room] with size + best[room - size].
 followUps:
   - question: What if you could copy each file any number of times?
-    answer: Loop over the room upward. Then an entry can build on one that already includes the same file.
+    answer: Loop upward instead of downward. Then an entry can build on one that already includes the same file.
   - question: What if there are only 20 files, but the capacity is a billion?
     answer: The table would be too large, but there are only about a million subsets. Try them all with backtracking.
 signals:

@@ -21,7 +21,7 @@ clarifications:
       - Can the list of links be empty?
 hints:
   - In the first example, which routers are one hop from the source? Which are two hops away?
-  - Suppose you know all routers that are two hops away. How do you find those that are three hops away?
+  - Suppose you know all the routers that are two hops away. How do you find those that are three hops away?
   - If you explore the closest routers first, the first count that you give a router is final. Can the result also tell you which routers you've seen?
   - Build an adjacency list, and run a breadth-first search from the source. Start every entry at -1 except the source, and give each new neighbor one more hop than the router you came from.
 followUps:
@@ -32,4 +32,4 @@ followUps:
 signals:
   - Builds an adjacency list with both directions of each link.
   - Runs one search for all routers, and explains why it needs a queue.
-  - Sets the hops of a router when it enters the queue.
+  - Sets a router's hop count when it enters the queue.

@@ -22,6 +22,6 @@ followUps:
   - question: What if the working day has a fixed start and end?
     answer: Begin with the day's start as the latest end, and check one more gap after the loop, up to the day's end.
 signals:
-  - Sorts by start, because every meeting has to be accounted for.
+  - Sorts by start, and explains why that order reveals every break.
   - Tracks the latest end instead of the previous one.
   - Tests a meeting that's inside another.

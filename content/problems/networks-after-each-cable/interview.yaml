@@ -21,7 +21,7 @@ clarifications:
       - Is [0, 1] the same as [1, 0]?
 hints:
   - In the first example, why does the third cable lower the count, but not the fourth?
-  - A cable lowers the count by either 1 or 0. What do you need to know about its two ends to tell which?
+  - A cable either lowers the count by 1 or changes nothing. What do you need to know about its two ends to tell which?
   - Let one computer represent each network, and let the others point toward it. How many pointers do you have to change to join two networks?
   - Use union-find. Start the count at n. For each cable, find both roots. If they differ, merge them and subtract 1. Either way, append the count.
 followUps:

@@ -26,7 +26,7 @@ hints:
   - Use a topological sort with Kahn's algorithm. Before you remove a job from the queue, check the queue's size. If it ever holds more than one job, return false.
 followUps:
   - question: What if the dependencies can have a cycle?
-    answer: Also count the jobs that you run. If the queue runs empty before all n have run, there's no valid order, so return false.
+    answer: Also count the jobs that you run. If the queue empties before all n have run, there's no valid order, so return false.
   - question: If there are several orders, how would you return the one that always runs the lowest ready job?
     answer: Replace the queue with a min-heap. That takes O(V log V + E).
 signals:

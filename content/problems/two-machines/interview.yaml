@@ -15,7 +15,7 @@ hints:
   - In the first example, step 1 is faster on the second machine. Why shouldn't you run it there?
   - Someone tells you the minimum time for the steps so far. What else do you need to know to add the next step?
   - Keep two times, one for each machine that the job could be on. In which two ways can it be on the first machine for the next step?
-  - Use dynamic programming with two values per step. For each machine, take the smaller of staying and of moving over from the other one, and add the step's time. Compute both new values from the old ones.
+  - Use dynamic programming with two values per step. For each machine, compare staying on it with moving over from the other one, take the faster option, and add the step's time. Compute both new values from the old ones.
 followUps:
   - question: What if there are k machines?
     answer: Keep one time per machine. If you move, it's best to come from the machine with the smallest time, so find that once per step. That takes O(n · k) time and O(k) space.
