@@ -54,8 +54,8 @@ stories:
           write it, and turned my two dates into the first tests. It came to about two hundred lines, and it's been through two
           clock changes without a ticket. Honestly, I'd overestimated how hard it would be.
         shows: >-
-          It argues with evidence and then commits without a grudge, but the stakes are one feature, and nobody else has to be
-          brought along.
+          The speaker argues with evidence and then commits without a grudge, but the stakes are one feature, and nobody else has to
+          be brought along.
       senior:
         answer: >-
           My manager wanted to move all our customers to the new billing system in one weekend, and I wanted to do it in stages. I
@@ -124,7 +124,7 @@ stories:
         why: Anyone can promise to be careful. This is a specific habit that would have prevented the mistake.
     levels:
       asks: >-
-        Tell me about a mistake that you can't put down to bad luck. Where was your judgment wrong?
+        Tell me about a mistake that you can't blame on bad luck. Where was your judgment wrong?
       mid:
         answer: >-
           I added an index to our orders table in the middle of the afternoon. It took two seconds in staging, so I didn't bother to
@@ -133,7 +133,7 @@ stories:
           a teammate watching. I wrote the postmortem, and gave support a list of the ninety customers whose orders had failed. Now
           I try every migration on a full-size copy first, and check which locks it takes.
         shows: >-
-          It owns the mistake at once and ends with a specific habit, but the lesson only protects the speaker's own changes.
+          The speaker owns the mistake right away and ends with a specific habit, but the lesson only protects their own changes.
       senior:
         answer: >-
           I led a rewrite of our invoicing, and I decided not to run the old and new code side by side, to save two weeks. A junior
@@ -148,13 +148,14 @@ stories:
         answer: >-
           I talked five teams into moving to an event platform that I'd designed. I'd piloted it with the one team that already
           liked the idea. Six months in, the other four were shipping more slowly, and I spent another quarter telling myself that
-          they needed training. That was the worse mistake. When I finally sat with them, I saw that they needed immediate answers,
-          and I'd made everything asynchronous. I told our VP that I'd cost us about three engineer-years, and recommended that we
-          stop. One team kept it, and I led the move back for the rest, which took two months. Since then, any proposal that affects
-          several teams needs a skeptical pilot team, and agreed criteria for dropping it. We've dropped two that way.
+          they needed training. That was the worse mistake. When I finally sat with them, I saw that they needed immediate
+          responses, and I'd made everything asynchronous. I told our VP that I'd cost us about three engineer-years, and
+          recommended that we stop. One team kept it, and I led the move back for the rest, which took two months. Since then, any
+          proposal that affects several teams needs a skeptical pilot team, and we agree up front on when we'd drop it. We've
+          dropped two that way.
         shows: >-
-          The mistake is a direction that several teams followed, and no alert would have revealed it. The speaker prices it, ends
-          their own project, and changes how such bets are made.
+          The mistake is a direction that several teams followed, and no alert would have revealed it. The speaker puts a number on
+          the damage, ends their own project, and changes how such bets are made.
 
   - id: leading-a-project
     name: Leading a project
@@ -207,8 +208,8 @@ stories:
           page so that it wouldn't slip, too. We shipped in week seven, and that customer's export now takes four minutes. These
           days, I test with the biggest account in the first week.
         shows: >-
-          It finds the problem, reports it early and replans, but the project is small, and everything it needs is within the
-          speaker's control.
+          The speaker finds the problem, reports it early and replans, but the project is small, and everything it needs is within
+          their control.
       senior:
         answer: >-
           I was leading five engineers on a new returns flow. Every status update was green, but after a month, I asked for a demo,
@@ -283,18 +284,19 @@ stories:
           I got a ticket that just said "let users archive projects," and our product manager was away for two weeks. I couldn't
           tell whether archived meant hidden or read-only. I read the twelve customer requests behind it, and ten were about a
           cluttered sidebar. So I went with hidden, wrote that assumption in the ticket, and checked it with our designer. I put it
-          behind a flag, and didn't touch permissions, so being wrong would've cost about two days. When she got back, she changed
-          one label and shipped it. About a third of our accounts used it in the first month.
+          behind a flag, and didn't touch permissions, so being wrong would've cost about two days. When the product manager got
+          back, she changed one label and shipped it. About a third of our accounts used it in the first month.
         shows: >-
-          It looks for evidence and keeps the choice cheap to reverse, but somebody else had already decided which problem to solve.
+          The speaker looks for evidence and keeps the choice cheap to reverse, but somebody else had already decided which problem
+          to solve.
       senior:
         answer: >-
           We had a quarter to build usage-based billing, and leadership hadn't decided what we'd charge for. I had four engineers
           who couldn't just wait. So I sorted the decisions by which ones we could undo. We could change a price any time, but we
-          could never bill for usage that we hadn't recorded. I had the team start recording all three candidates right away, and
-          told our director that we'd need an answer by week eight. I was betting on API calls, and I was wrong. When I ran a month
-          of our data through each option, that one tripled some small customers' bills. They chose storage instead. We threw away a
-          week's work, and launched on time.
+          could never bill for usage that we hadn't recorded. There were three things we might charge for, so I had the team record
+          all three, and told our director that we'd need an answer by week eight. I was betting on API calls, and I was wrong.
+          When I ran a month of our data through each option, that one tripled some small customers' bills. They chose storage
+          instead. We threw away a week's work, and launched on time.
         shows: >-
           The speaker separates what can be undone from what can't, keeps a team moving, and produces the evidence that settles the
           question.
@@ -363,7 +365,8 @@ stories:
           customer, and they were fine with that. I kept the tests on the totals, because wrong numbers would've been worse than no
           page. It was ready the day before the training, and I shipped the emails a week later.
         shows: >-
-          It raises the gap early and brings options, but leaves the decision and the hard conversation to somebody else.
+          The speaker flags the shortfall early and brings options, but leaves the decision and the hard conversation to somebody
+          else.
       senior:
         answer: >-
           We'd promised a retailer digital gift cards by Black Friday, and in October, our payment vendor slipped by a month. I had
@@ -378,12 +381,12 @@ stories:
       staff:
         answer: >-
           We had a tax regulation and our annual product launch landing in the same month, and seven teams had each said yes to
-          both. When I laid their plans side by side, everything went through the same three ledger engineers, who were booked twice
-          over. No team could fix that by trimming its own list. I told the executives that only one could be on time. Missing the
-          regulation meant that we couldn't invoice in our second-largest market, so I recommended moving the launch's main feature
-          by a quarter. The head of marketing was furious, and I worked with her on a preview that didn't need the ledger. We were
-          compliant two weeks early, and the feature shipped that spring. Now we check shared teams' capacity before announcing
-          dates.
+          both. When I laid their plans side by side, everything went through the same three ledger engineers, who were
+          double-booked. No team could fix that by trimming its own list. I told the executives that only one could be on time.
+          Missing the regulation meant that we couldn't invoice in our second-largest market, so I recommended moving the launch's
+          main feature by a quarter. The head of marketing was furious, and I worked with her on a preview that didn't need the
+          ledger. We were compliant two weeks early, and the feature shipped that spring. Now we check shared teams' capacity before
+          announcing dates.
         shows: >-
           The speaker finds a conflict that no single team can see, gets executives to choose between two commitments, and fixes the
           planning that caused it.
@@ -440,7 +443,7 @@ stories:
           thousand failing requests, and watched the memory climb. With my fix, it stayed flat. The service hasn't crashed in the
           six months since, and now I measure before I change anything.
         shows: >-
-          It goes from a guess to a measurement and proves the fix, but the problem stays inside one service.
+          The speaker goes from a guess to a measurement and proves the fix, but the problem stays inside one service.
       senior:
         answer: >-
           About one checkout in two hundred took an extra five seconds, and I blamed the database. I'd had two engineers tuning
@@ -462,7 +465,7 @@ stories:
           platform team built it into our client, and I withdrew my review rule. The next database failover cost us ninety seconds.
         shows: >-
           The problem only shows up across incidents and teams. The speaker finds the pattern, gets its owners to agree on one fix,
-          and removes their own earlier remedy.
+          and withdraws the rule that they'd pushed for.
 
   - id: ownership
     name: Going beyond your job
@@ -512,7 +515,7 @@ stories:
           had caused it, and added a note to our testing guide. I guess I still own it. When a test gets flaky, people usually come
           to me, and I pair with them on it.
         shows: >-
-          It measures the problem and agrees on the time with a manager, but the fix still depends on the speaker.
+          The speaker measures the problem and clears the time with their manager, but the fix still depends on them.
       senior:
         answer: >-
           While I was debugging something else, I noticed that deleted accounts were still in our analytics warehouse. We'd promised
@@ -589,7 +592,7 @@ stories:
           for a few weeks. But he went from five questions a day to about one, and that spring, he tracked down a production bug
           while I was on vacation.
         shows: >-
-          It sees the speaker's own part in the problem and changes it, but the help is with everyday tasks, and the person came
+          The speaker sees their own part in the problem and changes it, but the help is with everyday tasks, and the person came
           asking for it.
       senior:
         answer: >-
@@ -607,8 +610,8 @@ stories:
           reviews all said "needs cross-team impact." So I looked at who'd led our last eight cross-team projects, and I'd led six.
           They didn't need more advice from me. I asked the directors to stop sending me those projects by default, and we started
           listing them openly each quarter, with a sponsor for each. I gave up the API redesign, which I'd really wanted, and when
-          people went around the new lead to me, I sent them back. It ran a month late, and I answered for that. Two of the five
-          have made staff, and they're both sponsors now. One found out that he'd rather manage.
+          people went around the new lead to me, I sent them back. It ran a month late, and I took the heat for that. Two of the
+          five have made staff, and they're both sponsors now. One found out that he'd rather manage.
         shows: >-
           The obstacle is how the organization hands out opportunities. The speaker changes that, gives up their own share, and
           develops people who go on to develop others.
