@@ -1,6 +1,7 @@
 package onsite.judge;
 
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,7 +13,9 @@ import onsite.exercise.Judgement.Counterexample;
 import onsite.exercise.Judgement.Failure;
 import onsite.exercise.Language;
 import onsite.exercise.Problem;
+import onsite.exercise.Signature;
 import onsite.exercise.Submission;
+import onsite.harness.NameMatcher;
 import onsite.exercise.text.HumanFormat;
 import onsite.judge.source.SourceText;
 import onsite.runner.language.Compilation;
@@ -20,12 +23,12 @@ import onsite.runner.language.Program;
 
 /// Adds a problem's [Driver] to a submission without moving any of its lines, and keeps the driver's own lines out of
 /// what the candidate is told.
-record DriverCode(Driver driver, Submission submission) {
+record DriverCode(Driver driver, Signature signature, Submission submission) {
     private static final Pattern TYPE_DECLARATION = Pattern.compile(
             "\\b(?:class|interface|record|struct|type)\\s+(\\w+)\\s*(?:[{:(]|struct|interface|extends|implements)");
 
     static DriverCode of(Problem problem, Submission submission) {
-        return new DriverCode(problem.driver(submission.language()), submission);
+        return new DriverCode(problem.driver(submission.language()), problem.signature(), submission);
     }
 
     Submission withDriver() {
@@ -33,21 +36,50 @@ record DriverCode(Driver driver, Submission submission) {
             return submission;
         }
         var files = new TreeMap<>(submission.files());
-        String bare = SourceText.of(submission).bare();
+        var source = SourceText.of(submission);
+        String bare = source.bare();
+        String call = withNamesOf(source);
         switch (submission.language()) {
             case PYTHON -> {
                 files.put(Driver.GIVEN_FILE + ".py", driver.given());
-                files.put(Driver.CALL_FILE + ".py", driver.call());
+                files.put(Driver.CALL_FILE + ".py", call);
             }
             case CPP -> {
                 files.put(Driver.GIVEN_FILE + ".hpp", givenUnlessDeclared(bare));
-                append(files, driver.call());
+                append(files, call);
             }
-            case JAVA, GO -> append(files, givenUnlessDeclared(bare) + driver.call());
-            case JAVASCRIPT, TYPESCRIPT -> append(files, driver.given() + driver.call());
+            case JAVA, GO -> append(files, givenUnlessDeclared(bare) + call);
+            case JAVASCRIPT, TYPESCRIPT -> append(files, driver.given() + call);
             case SQL -> throw new IllegalArgumentException("SQL has no drivers");
         }
         return new Submission(submission.exercise(), submission.language(), files, submission.statedTime());
+    }
+
+    /// The driver's call, for a function that has another spelling, another class or none, as it may without a driver.
+    private String withNamesOf(SourceText source) {
+        if (!(signature instanceof Signature.Function asked)) {
+            return driver.call();
+        }
+        String name = asked.method().name();
+        Optional<SourceText.Function> function = source.functions().stream()
+                .filter(each -> NameMatcher.alike(each.name(), name))
+                .min(Comparator.comparing(each -> !each.name().equals(name)));
+        if (function.isEmpty()) {
+            return driver.call();
+        }
+        Language language = submission.language();
+        String spelling = function.get().name();
+        String call = language == Language.PYTHON ? driver.call() : driver.call().replace(name + "(", spelling + "(");
+        if (SignatureAdapters.declares(source, "Solution")) {
+            return call;
+        }
+        Optional<String> owner = source.classOf(function.get(), language);
+        if (owner.isPresent()) {
+            return call.replace("Solution()", owner.get() + "()");
+        }
+        return language == Language.PYTHON
+                ? "class Solution:\n    %1$s = staticmethod(%1$s)\n%2$s".formatted(spelling, call)
+                : call.replace("Solution().", "::"); // C++; the other languages' drivers call functions anyway
     }
 
     /// Pasted code may bring its own copy of the given type.

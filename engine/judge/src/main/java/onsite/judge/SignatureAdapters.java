@@ -138,7 +138,7 @@ public final class SignatureAdapters {
         return source.classOf(function.get(), language);
     }
 
-    private static boolean declares(SourceText source, String type) {
+    static boolean declares(SourceText source, String type) {
         return source.bare().matches("(?s).*\\b(?:class|struct|type|function|var|let|const)\\s+" + type + "\\b.*");
     }
 
