@@ -38,7 +38,8 @@ public final class Tests implements TestSuite {
         suite.random("large values", 20, r -> any(r, r.between(5, 40), GREATEST));
         suite.random("huge values close together", 30, Tests::crowded);
         suite.random("one value far from all others", 30, Tests::outlier);
-        suite.scale("one of the last", sizesUpTo(LENGTH_MAX), Tests::oneOfTheLast);
+        suite.scale("far from both ends", doubling(15_625, 6), (r, n) -> at(r, n, 2 * n / 3));
+        suite.extreme("one of the last of very many", at(Rand.seeded(1), 70_000, 69_997));
         suite.scale("small values", doubling(625, 5), (r, n) -> any(r, n, 9_999));
         suite.edge("the target is 9,999", ints(-9_999, 0, 9_999), 9_999);
     }
@@ -48,9 +49,9 @@ public final class Tests implements TestSuite {
         return input(nums, r.chance(0.7) ? r.pick(nums) : r.between(-bound, bound));
     }
 
-    private static Input oneOfTheLast(Rand r, int n) {
+    private static Input at(Rand r, int n, int index) {
         int[] nums = r.sortedDistinctInts(n, LEAST, GREATEST);
-        return input(nums, nums[n - r.between(1, 9)]);
+        return input(nums, nums[index]);
     }
 
     private static Input crowded(Rand r) {
@@ -84,7 +85,10 @@ public final class Tests implements TestSuite {
     }
 
     static void known(int[] nums, int target) {
-        require(nums.length <= 10_000, "What if there are 500,000 numbers?");
+        require(
+                nums.length <= 10_000,
+                "Linear time is too slow for many searches in 500,000 numbers."
+                        + " Can you do it in O(log n)?");
         require(
                 allBetween(nums, -9_999, 9_999) && allBetween(ints(target), -9_999, 9_999),
                 "What if the values can be any 32-bit integer?");

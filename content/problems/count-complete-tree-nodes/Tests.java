@@ -15,6 +15,7 @@ public final class Tests implements TestSuite {
         suite.random("small trees", 40, r -> complete(r, r.between(1, 32)));
         suite.random("larger trees", 30, r -> complete(r, r.between(33, 260)));
         suite.scale("any values", sizesUpTo(50_000), Tests::complete);
+        suite.extreme("100,000 nodes", Shapes.filledTree(100_000, i -> 1));
     }
 
     private static Input complete(Rand r, int n) {
@@ -22,8 +23,15 @@ public final class Tests implements TestSuite {
     }
 
     static void valid(TreeValue root) {
-        require(root.size() <= 50_000, "the tree has at most 50,000 nodes");
+        require(root.size() <= 100_000, "the tree has at most 100,000 nodes");
         require(root.size() == root.levels().size(), "the tree is complete");
         require(allBetween(root, 0, 50_000), "values are between 0 and 50,000");
+    }
+
+    static void known(TreeValue root) {
+        require(
+                root.size() <= 50_000,
+                "Linear time is too slow to count 100,000 nodes many times."
+                        + " Can you do it in O(log² n)?");
     }
 }

@@ -5,7 +5,7 @@ topics: [trees, binary-search]
 aliases: [LeetCode 222, size of a complete binary tree, perfect subtree]
 signature: "countNodes(root: TreeNode) -> int"
 checker: exact
-complexity: {time: n, space: "1", n: nodes}
+complexity: {time: log n, space: "1", n: nodes}
 bound:
   time: log² n
   space: 1

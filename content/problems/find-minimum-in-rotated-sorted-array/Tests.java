@@ -41,9 +41,9 @@ public final class Tests implements TestSuite {
         suite.random("large numbers", 10, r -> rotated(r, r.between(2, 30), GREATEST));
         suite.random("two clusters far apart", 30, Tests::clusters);
         suite.scale(
-                "rotated by half",
-                sizesUpTo(LENGTH_MAX),
-                (r, n) -> rotated(r.sortedDistinctInts(n, LEAST, GREATEST), n / 2));
+                "rotated by three fifths",
+                doubling(12_500, 5),
+                (r, n) -> rotated(r.sortedDistinctInts(n, LEAST, GREATEST), 3 * n / 5));
         suite.scale(
                 "rotated by a third",
                 including(5_000, sizesUpTo(2 * KNOWN_MAX)),
@@ -94,7 +94,11 @@ public final class Tests implements TestSuite {
 
     static void known(int[] nums) {
         require(
-                nums.length <= 5_000 && allBetween(nums, -KNOWN_MAX, KNOWN_MAX),
-                "What if there are 200,000 values, and they can be any 32-bit integer?");
+                nums.length <= 5_000,
+                "Linear time is too slow for many searches in 200,000 values."
+                        + " Can you do it in O(log n)?");
+        require(
+                allBetween(nums, -KNOWN_MAX, KNOWN_MAX),
+                "What if the values can be any 32-bit integer?");
     }
 }

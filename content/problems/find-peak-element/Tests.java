@@ -4,7 +4,7 @@ import java.util.stream.IntStream;
 import onsite.tests.*;
 
 public final class Tests implements TestSuite {
-    private static final int LENGTH_MAX = 100_000;
+    private static final int LENGTH_MAX = 200_000;
     private static final int MIN = Integer.MIN_VALUE;
     private static final int MAX = Integer.MAX_VALUE;
 
@@ -34,14 +34,10 @@ public final class Tests implements TestSuite {
                     int n = r.between(3, 90);
                     return mountain(n, r.between(0, n - 1));
                 });
+        suite.scale("a peak near the end", doubling(125, 4), (r, n) -> mountain(n, n - 3));
+        suite.edge("a peak a third of the way in", mountain(1_000, 333));
         suite.scale(
-                "a peak near the end",
-                including(1_000, sizesUpTo(LENGTH_MAX)),
-                (r, n) -> mountain(n, n - 3));
-        suite.scale(
-                "a peak a third of the way in",
-                including(1_000, sizesUpTo(LENGTH_MAX)),
-                (r, n) -> mountain(n, n / 3));
+                "a peak far from both ends", doubling(12_500, 5), (r, n) -> mountain(n, 3 * n / 5));
     }
 
     private static Input mountain(int n, int peak) {
@@ -59,14 +55,17 @@ public final class Tests implements TestSuite {
     }
 
     static void valid(int[] nums) {
-        require(nums.length >= 1 && nums.length <= LENGTH_MAX, "nums has 1 to 100,000 values");
+        require(nums.length >= 1 && nums.length <= LENGTH_MAX, "nums has 1 to 200,000 values");
         for (int i = 1; i < nums.length; i++) {
             require(nums[i] != nums[i - 1], "adjacent values are never equal");
         }
     }
 
     static void known(int[] nums) {
-        require(nums.length <= 1_000, "What if there are 100,000 values?");
+        require(
+                nums.length <= 1_000,
+                "Linear time is too slow for many searches in 200,000 values."
+                        + " Can you do it in O(log n)?");
     }
 
     static void check(int[] nums, int expected, int actual) {

@@ -31,6 +31,10 @@ public final class Tests implements TestSuite {
                 "the answer is near the middle",
                 sizesUpTo(10_000),
                 (r, n) -> search(r.word(n, ALPHABET), "m"));
+        suite.scale(
+                "the answer is far from both ends",
+                doubling(12_500, 5),
+                (r, n) -> search("b".repeat(3 * n / 5) + "y".repeat(2 * n / 5), "b"));
     }
 
     private static Input search(String text, String target) {
@@ -44,7 +48,7 @@ public final class Tests implements TestSuite {
     }
 
     static void valid(String[] letters, String target) {
-        require(letters.length >= 2 && letters.length <= 10_000, "there are 2 to 10,000 letters");
+        require(letters.length >= 2 && letters.length <= 200_000, "there are 2 to 200,000 letters");
         require(
                 isLetter(target) && Arrays.stream(letters).allMatch(Tests::isLetter),
                 "each string is one letter from a to z");
@@ -52,5 +56,12 @@ public final class Tests implements TestSuite {
             require(letters[i - 1].compareTo(letters[i]) <= 0, "letters is in ascending order");
         }
         require(!letters[0].equals(letters[letters.length - 1]), "the letters aren't all the same");
+    }
+
+    static void known(String[] letters, String target) {
+        require(
+                letters.length <= 10_000,
+                "Linear time is too slow for many searches in 200,000 letters."
+                        + " Can you do it in O(log n)?");
     }
 }

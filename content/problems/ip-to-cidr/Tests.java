@@ -41,10 +41,8 @@ public final class Tests implements TestSuite {
                                         + ".255."
                                         + r.between(200, 255),
                                 r.between(50, 600)));
-        suite.scale(
-                "an odd start",
-                ints(125, 250, 500, 1_000, 1_000_000, 1_000_000_000),
-                (r, n) -> input("100.0.0.1", n));
+        suite.scale("an odd start", doubling(125, 4), (r, n) -> input("100.0.0.1", n));
+        suite.scale("huge ranges", doubling(1_953_125, 10), (r, n) -> input("100.0.0.1", n));
     }
 
     /// The addresses from `start`, inclusive, to `end`, exclusive.

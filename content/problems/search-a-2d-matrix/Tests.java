@@ -50,8 +50,9 @@ public final class Tests implements TestSuite {
                 "large numbers", 10, r -> matrix(r, r.between(1, 6), r.between(1, 6), GREATEST));
         suite.random("long rows with repeated values", 30, Tests::repeated);
         suite.random("close values and two outliers", 30, Tests::outliers);
-        suite.scale("one column", sizesUpTo(VALUES_MAX), (r, n) -> large(r, n, 1));
-        suite.scale("a hundred columns", sizesUpTo(VALUES_MAX), (r, n) -> large(r, n / 100, 100));
+        suite.scale("one row", doubling(12_500, 5), (r, n) -> large(r, 1, n));
+        suite.scale("one column", doubling(12_500, 5), (r, n) -> large(r, n, 1));
+        suite.extreme("a hundred columns", large(Rand.seeded(1), VALUES_MAX / 100, 100));
         suite.extreme("near the end of one long row", counting(1, 100_003), 100_001);
         suite.extreme("near the end of one long column", counting(70_000, 1), 69_998);
         suite.scale(
@@ -69,11 +70,11 @@ public final class Tests implements TestSuite {
         return input(folded(sorted, rows, columns), target);
     }
 
-    /// The target is missing, just before the last value.
+    /// The target is missing, and far from both ends.
     private static Input large(Rand r, int rows, int columns) {
         int[] sorted = r.sortedDistinctInts(rows * columns, -VALUES_MAX * 5, VALUES_MAX * 5);
-        sorted[sorted.length - 1] = VALUES_MAX * 5 + 2;
-        return input(folded(sorted, rows, columns), VALUES_MAX * 5 + 1);
+        int[] even = IntStream.of(sorted).map(value -> 2 * value).toArray();
+        return input(folded(even, rows, columns), even[3 * even.length / 5] + 1);
     }
 
     private static int[][] folded(int[] sorted, int rows, int columns) {
@@ -133,7 +134,8 @@ public final class Tests implements TestSuite {
     static void known(int[][] matrix, int target) {
         require(
                 matrix.length <= 100 && matrix[0].length <= 100,
-                "What if the matrix has 200,000 values?");
+                "Linear time is too slow for many searches in 200,000 values."
+                        + " Can you do it in O(log n)?");
         require(
                 allBetween(matrix, -10_000, 10_000) && allBetween(ints(target), -10_000, 10_000),
                 "What if the values can be any 32-bit integer?");

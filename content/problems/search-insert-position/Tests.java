@@ -22,10 +22,12 @@ public final class Tests implements TestSuite {
         suite.random("short arrays", 50, r -> any(r, r.between(1, 9), 7));
         suite.random("longer arrays", 40, r -> any(r, r.between(15, 150), 100));
         suite.scale("small values", doubling(625, 5), (r, n) -> any(r, n, KNOWN_MAX));
-        suite.scale(
-                "a gap near the end",
-                including(KNOWN_MAX, sizesUpTo(LENGTH_MAX)),
-                (r, n) -> input(IntStream.range(0, n).map(i -> 2 * i - n).toArray(), n - 7));
+        suite.extreme("a gap near the end", gap(KNOWN_MAX, KNOWN_MAX - 3));
+        suite.scale("a gap far from both ends", doubling(15_625, 6), (r, n) -> gap(n, 2 * n / 3));
+    }
+
+    private static Input gap(int n, int index) {
+        return input(IntStream.range(0, n).map(i -> 2 * i - n).toArray(), 2 * index - n - 1);
     }
 
     private static Input any(Rand r, int n, int bound) {
@@ -40,7 +42,10 @@ public final class Tests implements TestSuite {
     }
 
     static void known(int[] nums, int target) {
-        require(nums.length <= KNOWN_MAX, "What if there are 500,000 numbers?");
+        require(
+                nums.length <= KNOWN_MAX,
+                "Linear time is too slow for many searches in 500,000 numbers."
+                        + " Can you do it in O(log n)?");
         require(
                 allBetween(nums, -KNOWN_MAX, KNOWN_MAX) && Math.abs((long) target) <= KNOWN_MAX,
                 "What if the values can be any 32-bit integer?");

@@ -4,6 +4,7 @@ import onsite.tests.*;
 
 public final class Tests implements TestSuite {
     private static final int SIZE_MAX = 50_000;
+    private static final int CALLS_MAX = 400_000;
     private static final int VALUE_MAX = 1_000_000_000;
 
     @Override
@@ -27,6 +28,7 @@ public final class Tests implements TestSuite {
         suite.random("tiny arrays", 50, r -> mixed(r, r.between(1, 3), r.between(5, 30), 3));
         suite.random("longer histories", 25, r -> mixed(r, r.between(1, 12), 150, VALUE_MAX));
         suite.scale("one index changes in every snapshot", sizesUpTo(SIZE_MAX), Tests::busyIndex);
+        suite.extreme("a very long history", busyIndex(Rand.seeded(1), CALLS_MAX));
         suite.scale(
                 "scattered writes in a long array",
                 sizesUpTo(SIZE_MAX),
@@ -81,7 +83,7 @@ public final class Tests implements TestSuite {
     static void valid(Calls array) {
         int length = ((Number) array.constructor().getFirst()).intValue();
         require(length >= 1 && length <= SIZE_MAX, "length is between 1 and 50,000");
-        require(array.calls().size() <= SIZE_MAX, "there are at most 50,000 calls");
+        require(array.calls().size() <= CALLS_MAX, "there are at most 400,000 calls");
         int snapshots = 0;
         for (Calls.Call call : array.calls()) {
             if (call.method().equals("snap")) {
@@ -99,5 +101,11 @@ public final class Tests implements TestSuite {
                         "snapId is an ID that snap has already returned");
             }
         }
+    }
+
+    static void known(Calls array) {
+        require(
+                array.calls().size() <= SIZE_MAX,
+                "What if there are 400,000 calls? Can get take logarithmic time?");
     }
 }

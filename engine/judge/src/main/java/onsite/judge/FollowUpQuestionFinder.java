@@ -51,6 +51,8 @@ record FollowUpQuestionFinder(
     /// A copy of a smaller input is too small to measure, so only the follow-up tests show whether code works in place.
     private static final int WEIGHABLE_SIZE_MIN = 2_000;
 
+    private static final String PRINTS = "Can you print less, so that the largest tests can finish?";
+
     /// @param passed the run of the standard tests, plus the follow-up tests if the code passed all of them
     /// @param broken the run of the follow-up tests, if one failed
     /// @param growth on the follow-up tests, if that had to be measured
@@ -205,6 +207,11 @@ record FollowUpQuestionFinder(
         boolean hasUsual = problem.complexity().usual().isPresent();
         if (asked.broken().isPresent()) {
             JudgedRun run = asked.broken().get();
+            if (run.conclusion().verdict() == Verdict.OUTPUT_LIMIT_EXCEEDED
+                    && run.log().ending() == RunLog.Ending.OUTPUT) {
+                // The test's own question may say that the code is too slow.
+                return Optional.of(new FollowUp(PRINTS, false, run.conclusion().failure()));
+            }
             boolean slow = asked.slow().isPresent();
             TestCase test = failed(run);
             String question = slow && hasUsual && !growsAsItShould(run, test) ? faster(problem) : test.followUp();
@@ -229,7 +236,9 @@ record FollowUpQuestionFinder(
         if (measured.isPresent()) {
             return measured.get().compareTo(expected.acceptedTime()) > 0;
         }
-        return expected.usual().isEmpty() && !growsAsItShould(run, slow);
+        // Logarithmic code is far from the limit at every size, so noise between two sizes mustn't excuse a timeout.
+        boolean isLogarithmic = expected.time() == ComplexityClass.LOGARITHMIC;
+        return expected.usual().isEmpty() && (isLogarithmic || !growsAsItShould(run, slow));
     }
 
     /// Whether the code timed out on one special input, and was far from that on all others. The growth on those says

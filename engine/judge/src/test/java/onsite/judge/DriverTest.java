@@ -43,6 +43,29 @@ class DriverTest {
                 .isIn(Verdict.WRONG_ANSWER, Verdict.RUN_TIME_ERROR);
     }
 
+    static Stream<Arguments> otherNames() {
+        String java =
+                "int search_insert(int[] a, int t) { int i = 0; while (i < a.length && a[i] < t) i++; return i; }";
+        String cpp = "int searchInsert(vector<int>& a, int t) { return ranges::lower_bound(a, t) - a.begin(); }";
+        return Stream.of(
+                Arguments.of(Language.JAVA, "public class Search {\n" + java + "\n}"),
+                Arguments.of(Language.CPP, cpp),
+                Arguments.of(Language.GO, "func SearchInsert(a []int, t int) int { return sort.SearchInts(a, t) }"),
+                Arguments.of(Language.PYTHON, "def searchInsert(a, t):\n    return bisect.bisect_left(a, t)"),
+                Arguments.of(
+                        Language.PYTHON,
+                        "class Search:\n    def search_insert(self, a, t):\n        return bisect.bisect_left(a, t)"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("otherNames")
+    void theFunctionMayHaveAnotherSpellingAnotherClassOrNone(Language language, String source) {
+        Judgement judgement = onSamples("search-insert-position", language, source);
+        assertThat(judgement.verdict())
+                .as("%s %s", judgement.failure(), judgement.diagnostics())
+                .isEqualTo(Verdict.ACCEPTED);
+    }
+
     @Test
     void aCrashKeepsItsOwnLine() {
         Judgement judgement = onSamples(

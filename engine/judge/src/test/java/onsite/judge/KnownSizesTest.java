@@ -49,6 +49,31 @@ class KnownSizesTest {
     }
 
     @Test
+    void aScanIsAcceptedAsBruteForceAndAskedForLogarithmicTime() throws InterruptedException {
+        FollowUp followUp = followUp("binary-search", """
+                class Solution:
+                    def search(self, nums, target):
+                        return nums.index(target) if target in nums else -1
+                """);
+
+        assertThat(followUp.question()).contains("Linear time", "O(log n)");
+        assertThat(followUp.bruteForce()).isTrue();
+    }
+
+    @Test
+    void aBinarySearchThatPrintsIsNotCalledLinear() throws InterruptedException {
+        FollowUp followUp = followUp("search-insert-position", """
+                class Solution:
+                    def searchInsert(self, nums, target):
+                        print("searching" * (len(nums) // 1000))
+                        return bisect.bisect_left(nums, target)
+                """);
+
+        assertThat(followUp.question()).startsWith("Can you print less");
+        assertThat(followUp.slow()).isFalse();
+    }
+
+    @Test
     void forgettingTheEmptyListDoesNotHideBruteForce() throws InterruptedException {
         FollowUp followUp = followUp("middle-of-list", """
                 class Solution:
