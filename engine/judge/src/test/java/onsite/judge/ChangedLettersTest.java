@@ -40,6 +40,8 @@ class ChangedLettersTest {
             GO         | func mark(board [][]byte) { board[1][0] = 'X' }
             CPP        | class Solution { public: void mark(vector<vector<char>>& board) { board[1][0] = 'X'; } };
             JAVASCRIPT | function mark(board) { board[1][0] = "X"; }
+            JAVASCRIPT | function mark(board) { board.forEach((letters, r) => letters.fill("X", 0, r)); }
+            JAVASCRIPT | function mark(board) { let r = 0; for (const line of board) line.fill("X", 0, r++); }
             TYPESCRIPT | function mark(board: string[][]): void { board[1][0] = "X"; }
             """)
     void aChangedGridIsItsRows(Language language, String code) throws Exception {

@@ -284,6 +284,13 @@ class NodeHabitsTest {
     }
 
     @Test
+    void codeThatCallsAFunctionOfBigIntGetsBigints() {
+        String code = "var isPowerOfTwo = (n) => /^10*$/.test(BigInt.asIntN(64, n).toString(2));";
+
+        assertThat(said(Fixture.judged("power-of-two", JAVASCRIPT, code))).isEqualTo("ACCEPTED");
+    }
+
+    @Test
     void numbersPassTheKnownTaskAndBigintsTheFollowUp() {
         Judgement numbers = Fixture.judged(
                 "power-of-two", JAVASCRIPT, "var isPowerOfTwo = (n) => n > 0 && /^10*$/.test(n.toString(2));");

@@ -1,10 +1,16 @@
 package onsite.browser;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,6 +41,53 @@ final class WatchTest {
             assertThat(watch.locator(".call.repeats")).hasCount(4);
             assertThat(watch.locator(".call .result").first()).hasText("→ 6");
             visit.seeNoBarrier("a run in a lesson");
+        }
+    }
+
+    @Test
+    void aRunPlaysAfterThePredictionAboveIt(Stage stage, @TempDir Path home) {
+        watchBeforeAndAfterThePredictions(stage, home, List.of("memoization"));
+    }
+
+    @Tag("long")
+    @Test
+    void everyLessonsRunPlaysBeforeAndAfterItsPredictions(Stage stage, @TempDir Path home) throws IOException {
+        List<String> lessons = new ArrayList<>();
+        try (var files = Files.newDirectoryStream(Path.of("../../content/lessons"), "*.md")) {
+            for (Path file : files) {
+                if (Files.readAllLines(file).contains("```watch")) {
+                    lessons.add(file.getFileName().toString().replace(".md", ""));
+                }
+            }
+        }
+        assertThat(lessons).hasSizeGreaterThanOrEqualTo(12);
+
+        watchBeforeAndAfterThePredictions(stage, home, lessons);
+    }
+
+    private static void watchBeforeAndAfterThePredictions(Stage stage, Path home, List<String> lessons) {
+        try (Onsite onsite = Onsite.withAllContent(home);
+                Visit visit = stage.visit(onsite)) {
+            for (String lesson : lessons) {
+                watchEveryRun(visit.open("/lesson/" + lesson + "?all").page());
+
+                Page page = visit.open("/lesson/" + lesson).page();
+                Locator guesses = page.locator("input[name=predicted]");
+                for (int left = guesses.count(); left > 0; left--) {
+                    guesses.first().fill("1");
+                    guesses.first().press("Enter");
+                    assertThat(guesses).hasCount(left - 1);
+                }
+                watchEveryRun(page);
+            }
+        }
+    }
+
+    private static void watchEveryRun(Page page) {
+        assertThat(page.locator(".watched-run")).not().hasCount(0);
+        for (Locator watch : page.locator(".watched-run").all()) {
+            watch.getByText("Watch it run").click();
+            assertThat(watch.locator("[data-part=slider]")).isVisible();
         }
     }
 

@@ -48,6 +48,7 @@ import onsite.coach.plan.StudyHistory.Past;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.ExerciseInfo;
 import onsite.exercise.interview.Company;
+import onsite.exercise.interview.RoundType;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -246,6 +247,7 @@ public final class PracticeHistory {
                 .failed()
                 .forEach((id, day) ->
                         past.merge(id, new Past(day, 0, true), (before, _) -> new Past(day, before.times(), true)));
+        unsolvedInRounds(remembered).forEach((id, day) -> past.putIfAbsent(id, new Past(day, 0, true)));
         past.replaceAll((id, last) -> remembered.imported().containsKey(id) ? last.elsewhere() : last);
         Map<LocalDate, Integer> minutes = remembered.days().entrySet().stream()
                 .filter(entry -> entry.getValue().isActive())
@@ -258,6 +260,19 @@ public final class PracticeHistory {
                     }
                 });
         return new StudyHistory(startedOn, past, minutes, mastery);
+    }
+
+    /// The coding problems that a finished mock round got to, and that the candidate has never solved, with the day of
+    /// that round.
+    public Map<ExerciseId, LocalDate> unsolvedInRounds(PracticeSnapshot remembered) {
+        Map<ExerciseId, LocalDate> unsolved = new HashMap<>();
+        for (RoundState round : rounds.all()) {
+            round.mainItems().stream()
+                    .filter(item -> round.ended() && item.isProblem() && item.index() <= round.item())
+                    .filter(item -> item.plan().type() == RoundType.CODING && !remembered.isDone(item.exercise()))
+                    .forEach(item -> unsolved.put(item.exercise(), dayOf(round.startedAt())));
+        }
+        return unsolved;
     }
 
     /// Stands in for the mastery of topics that were only practiced on other sites, so that gaps come first. It

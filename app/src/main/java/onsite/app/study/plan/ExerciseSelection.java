@@ -62,6 +62,7 @@ record ExerciseSelection(PracticeHistory practice, InterviewContent interviews, 
         Set<Integer> covered = covered();
         Predicate<ExerciseInfo> isListed =
                 exercise -> list.isPresent() && list.get().has(exercise);
+        Set<ExerciseId> missed = practice.unsolvedInRounds(practice.now()).keySet();
         boolean followsPaths = list.filter(ProblemList::isPaths).isPresent();
 
         List<ExerciseInfo> exercises = new ArrayList<>();
@@ -85,7 +86,7 @@ record ExerciseSelection(PracticeHistory practice, InterviewContent interviews, 
                             && isRare(exercise, typical)
                             && (!hasTimeForAll || (!hasMonths && isFiller(exercise))))
                     || (!isReportedMost(exercise.id(), companies) && isOutgrown(exercise, covered, proved));
-            if (isDispensable && !isListed.test(exercise)) {
+            if (isDispensable && !isListed.test(exercise) && !missed.contains(exercise.id())) {
                 continue;
             }
             exercises.add(exercise);

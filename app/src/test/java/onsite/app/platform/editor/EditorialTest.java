@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import onsite.app.TestContent;
 import onsite.app.platform.drawing.DiagramSequence;
 import onsite.app.platform.editor.Editorial.Block;
+import onsite.app.platform.problemlists.ProblemList;
 import onsite.catalog.ProblemCatalog;
 import onsite.catalog.ProblemPackage;
 import onsite.exercise.Problem;
@@ -45,6 +46,20 @@ class EditorialTest {
                 .as(problem.slug().text())
                 .allMatch(approach -> approach.first("python").language().equals("python"));
         assertThat(problem.editorial()).doesNotContain("```python", "```java", "```go");
+    }
+
+    @Test
+    void blind75HasEveryApproachInEveryLanguage() {
+        ProblemList blind = ProblemList.wellKnown(TestContent.all()).getFirst();
+        List<Problem> problems = problems().filter(each -> blind.problems().contains(each.slug())).toList();
+
+        assertThat(problems).hasSize(75);
+        assertThat(problems)
+                .allSatisfy(problem -> assertThat(solutions(problem))
+                        .as(problem.slug().text())
+                        .allSatisfy(approach -> assertThat(approach.each())
+                                .extracting(Editorial.Solution::language)
+                                .contains("java", "python", "go", "cpp", "typescript", "javascript")));
     }
 
     @Test

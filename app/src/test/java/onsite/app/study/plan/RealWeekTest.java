@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import onsite.app.TestContent;
 import onsite.app.platform.registry.Curriculum;
 import onsite.app.platform.registry.LessonCatalog;
@@ -104,6 +105,17 @@ class RealWeekTest {
                 .anyMatch(row -> row.name().equals("Valid Anagram") && row.note().contains("with hints"))
                 .anyMatch(row -> row.name().equals("Isomorphic Strings") && row.note().contains("after the editorial"));
         assertThat(candidate.planned(3)).extracting(Row::name).contains("Group Anagrams");
+    }
+
+    @Test
+    void aProblemThatAMockRoundLeftUnsolvedComesBack() throws Exception {
+        candidate.interview("google", "screen", 30, "mid", "2");
+        ExerciseId asked = candidate
+                .complete(new Row("/mocks?round=coding", "", "", 45), HelpUsed.NONE)
+                .getFirst();
+
+        assertThat(candidate.planned(2))
+                .anyMatch(row -> row.problem().equals(Optional.of(asked)) && row.note().endsWith("Try again"));
     }
 
     @Test

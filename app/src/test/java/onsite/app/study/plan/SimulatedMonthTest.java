@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -92,6 +93,12 @@ class SimulatedMonthTest {
         if (isLearning) {
             asked.forEach(id -> assertThat(read).as("mock round on %s", id).containsAll(curriculum.patterns(id)));
         }
+        // They solve two of three problems in a mock round, and pass every other kind.
+        List<ExerciseId> passed = asked.stream()
+                .filter(id -> !id.is(ExerciseId.QUESTION) && (!id.is(ExerciseId.PROBLEM) || random.nextInt(3) > 0))
+                .toList();
+        passed.forEach(id -> candidate.solve(id, HelpUsed.NONE, Duration.ofMinutes(1)));
+        solved.addAll(passed);
         String note = row.problem().isPresent() && fresh.isEmpty() ? "again; " + row.note() : row.note();
         diary.append("    %3d %s [%s]%s%s%n"
                 .formatted(
@@ -99,7 +106,7 @@ class SimulatedMonthTest {
                         row.name(),
                         note,
                         help == HelpUsed.NONE ? "" : " solved " + help.words(),
-                        asked.isEmpty() ? "" : " asked " + asked));
+                        asked.isEmpty() ? "" : " asked " + asked + ", solved " + passed));
         row.problem().ifPresent(solved::add);
         read.add(row.address().replace("/lesson/", ""));
     }

@@ -91,7 +91,8 @@ final class DayScheduler {
         cards.beginDay();
         questions.values().forEach(queue -> queue.removeIf(each -> !agenda.allows(each)));
         rehearse(mocks.loop(day));
-        boolean caughtUp = retry();
+        // A failure on the last day would cost more than it teaches.
+        boolean caughtUp = (agenda.isLast() && day >= timeline.newProblemDays()) || retry();
         boolean bringsNew = caughtUp && day < timeline.newProblemDays();
         mocks.single(day).forEach(this::mock);
         boolean isLast = day == timeline.size() - 1;
@@ -115,9 +116,10 @@ final class DayScheduler {
             }
         }
         if (isLast) {
-            LastDayRehearsal.place(agenda);
+            Rehearsals.placeLastDay(agenda);
             reviewOnTime();
         }
+        Rehearsals.placeStory(agenda);
         review(true);
         practice(bringsNew);
         practiceAgain();
@@ -325,8 +327,7 @@ final class DayScheduler {
         // Only coding has enough exercises for any number of rounds.
         boolean hasEnough = type != RoundType.CODING
                 && mocks.done(type) + rehearsed.getOrDefault(type, 0) >= RoundReadiness.RESULTS_MAX;
-        boolean isTooEarly = mocks.isTooEarly(agenda.number());
-        if (fits && !hasEnough && !isTooEarly && !shares.kind(type).isAssessment() && isPreparedFor(type)) {
+        if (fits && !hasEnough && mocks.allowsMore() && !shares.kind(type).isAssessment() && isPreparedFor(type)) {
             mock(shares.mock(type));
         }
     }

@@ -51,7 +51,7 @@ final class MockSchedule {
     private final Map<LocalDate, List<StudySession>> byDate = new HashMap<>();
     private final int firstDay;
 
-    /// A candidate who follows the learning paths has too little to be asked in the first half.
+    /// A candidate who follows the learning paths gets rounds only in the second half, with a day between them.
     private final boolean isLearning;
 
     MockSchedule(
@@ -84,13 +84,14 @@ final class MockSchedule {
 
     /// Whether a day is free for any round.
     private boolean isOpen(int day) {
-        return !isTooEarly(day)
+        return (!isLearning || (2 * day >= timeline.size() && (timeline.size() - day) % 2 == 0))
                 && loop(day).isEmpty()
                 && shares.rounds().keySet().stream().anyMatch(type -> timeline.hasRoom(day, shares.minutes(type)));
     }
 
-    boolean isTooEarly(int day) {
-        return isLearning && 2 * day < timeline.size();
+    /// Whether a day with spare time may get a round that this schedule doesn't have.
+    boolean allowsMore() {
+        return !isLearning;
     }
 
     private void addRegularSlots() {

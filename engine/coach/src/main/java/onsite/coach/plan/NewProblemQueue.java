@@ -48,7 +48,7 @@ final class NewProblemQueue {
         this.allHard = hard.size();
         this.begin = begin;
         int percent = beginsHalfway ? 50 : 65;
-        if (timeline.isAMonthAtMost() && hard.stream().anyMatch(reported::isTop)) {
+        if (timeline.isAMonthAtMost() && timeline.minutesADay() >= 120 && hard.stream().anyMatch(reported::isTop)) {
             percent = 33; // mock rounds leave the second half of a month too few days for them
         }
         this.hardFrom = Math.max(begin, Math.ceilDiv(timeline.size() * percent, 100));

@@ -14,6 +14,7 @@ import onsite.exercise.interview.RoundType;
 final class NextInterviewNeeds {
     private final boolean hasLater;
     private final List<Round> rounds;
+    private final List<Company> companies;
     private final Set<RoundType> types = EnumSet.noneOf(RoundType.class);
     private final Company.Favorites own;
     private final Company.Favorites later;
@@ -23,6 +24,7 @@ final class NextInterviewNeeds {
                 .collect(Collectors.partitioningBy(each -> each.date().equals(target.date())));
         List<InterviewTarget.Interview> next = byIsNext.getOrDefault(true, List.of());
         hasLater = next.size() < target.interviews().size();
+        companies = next.stream().flatMap(each -> each.company().stream()).toList();
         own = favorites(next);
         later = favorites(byIsNext.getOrDefault(false, List.of()));
         rounds = next.stream().flatMap(each -> each.rounds().stream()).toList();
@@ -51,7 +53,7 @@ final class NextInterviewNeeds {
 
     /// Whether the company is known for an exercise.
     boolean isAsked(ExerciseInfo exercise) {
-        return own.names(exercise.id());
+        return own.names(exercise.id()) || companies.stream().anyMatch(each -> each.hasReported(exercise.id()));
     }
 
     boolean has(RoundType type) {

@@ -39,6 +39,8 @@ final class PathProblemSelector {
         /// The gentle steps and the first harder one of the other paths.
         OTHER_PATHS,
         LATER_STEPS,
+        /// All of the other paths, in a plan of a month. That gains more from depth.
+        OTHER_PATHS_IF_TIME,
         OFF_PATH,
         HARD
     }
@@ -48,10 +50,12 @@ final class PathProblemSelector {
     private record Candidate(ExerciseInfo problem, Tier tier, int depth, double position) {}
 
     private final List<Path> paths;
+    private final boolean isAMonthAtMost;
     private final List<Candidate> candidates = new ArrayList<>();
 
     /// @param problems those that fit the level, most frequently asked first
-    PathProblemSelector(List<Path> all, List<ExerciseInfo> problems, ReportedRanks reported, StudyHistory history) {
+    PathProblemSelector(List<Path> all, List<ExerciseInfo> problems, ReportedRanks reported, StudyHistory history, StudyCalendar timeline) {
+        this.isAMonthAtMost = timeline.isAMonthAtMost();
         this.paths = all.stream()
                 .sorted(Comparator.comparing(path -> !path.essential()))
                 .toList();
@@ -80,7 +84,10 @@ final class PathProblemSelector {
     }
 
     /// @param gentle how many easy problems the path starts with
-    private static Tier tier(Path path, int step, int gentle) {
+    private Tier tier(Path path, int step, int gentle) {
+        if (isAMonthAtMost && !path.essential()) {
+            return Tier.OTHER_PATHS_IF_TIME;
+        }
         if (step != gentle && step >= Math.min(gentle, GENTLE_STEPS)) {
             return Tier.LATER_STEPS;
         }

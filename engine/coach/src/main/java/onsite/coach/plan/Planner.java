@@ -205,7 +205,7 @@ public final class Planner {
 
     private IntFunction<List<ExerciseInfo>> selector(List<ExerciseInfo> problems) {
         if (catalog.followsPaths()) {
-            return new PathProblemSelector(catalog.paths(), problems, reported, history)::choose;
+            return new PathProblemSelector(catalog.paths(), problems, reported, history, timeline)::choose;
         }
         var selector = new ShortPlanProblemSelector(catalog, problems, typical, reported, history);
         return isBroad() ? new LongPlanProblemSelector(catalog, problems, selector, history)::choose : selector::choose;

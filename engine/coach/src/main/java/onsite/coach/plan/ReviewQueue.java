@@ -20,8 +20,12 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Every day of every trial plan queries this, so the lists are kept sorted.
 final class ReviewQueue {
+    /// A problem that's due again sooner than this keeps coming back.
+    private static final int SHAKY_DAYS = 7;
+
     private static final Comparator<Done> BY_PLACE = Comparator.comparingInt(Done::place);
     private static final Comparator<Done> BY_URGENCY = Comparator.comparing((Done each) -> !each.isFirst())
+            .thenComparing(each -> !each.last().helped())
             .thenComparingLong(Done::latest)
             .thenComparing(BY_PLACE);
     private static final Comparator<Done> BY_TIMES = Comparator.comparingInt(Done::times)
@@ -55,7 +59,8 @@ final class ReviewQueue {
         }
 
         boolean getsReview() {
-            return coding && (last.helped() || times() < (TimeEstimates.isEasy(exercise) ? 2 : 3));
+            boolean isShaky = last.due().filter(due -> due.toEpochDay() - on < SHAKY_DAYS).isPresent();
+            return coding && (last.helped() || isShaky || times() < (TimeEstimates.isEasy(exercise) ? 2 : 3));
         }
 
         /// @param days the rest after anything but a first attempt, if it has no due date

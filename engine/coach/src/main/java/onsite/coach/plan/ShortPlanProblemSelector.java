@@ -1,5 +1,6 @@
 package onsite.coach.plan;
 
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -44,6 +45,9 @@ final class ShortPlanProblemSelector {
 
     /// With time for fewer problems than this, the most reported ones come before the core topics.
     private static final int FEW = 18;
+
+    /// With time for fewer problems than this, every topic gets one before any gets a second.
+    private static final int TIGHT = 36;
 
     /// It builds on graphs and heaps, so it introduces neither.
     static final String SHORTEST_PATH = "shortest-path";
@@ -165,16 +169,40 @@ final class ShortPlanProblemSelector {
     }
 
     /// Each topic starts with an easy problem and two others. The rest comes in a second pass.
-    private List<ExerciseInfo> ordered(Map<ExerciseId, ExerciseInfo> chosen) {
+    private Set<ExerciseId> firstPass(Collection<ExerciseInfo> chosen) {
         Map<Integer, Integer> begun = new HashMap<>();
         Set<ExerciseId> first = new HashSet<>();
-        for (ExerciseInfo each : chosen.values()) {
+        for (ExerciseInfo each : chosen) {
             if (TimeEstimates.isEasy(each)
                     || reported.isTop(each)
                     || begun.merge(catalog.place(each), 1, Integer::sum) <= 2) {
                 first.add(each.id());
             }
         }
+        return first;
+    }
+
+    /// Each topic gets one problem that isn't easy, and at most one easy one before it. Missed days then cost second
+    /// problems, and not whole topics.
+    private Set<ExerciseId> tightFirstPass(Collection<ExerciseInfo> chosen) {
+        Set<Integer> opened = solved.stream().map(catalog::place).collect(Collectors.toSet());
+        Set<Integer> covered = solved.stream()
+                .filter(each -> !TimeEstimates.isEasy(each))
+                .map(catalog::place)
+                .collect(Collectors.toSet());
+        Set<ExerciseId> first = new HashSet<>();
+        for (ExerciseInfo each : chosen) {
+            if ((TimeEstimates.isEasy(each) ? opened : covered).add(catalog.place(each))) {
+                first.add(each.id());
+            }
+        }
+        return first;
+    }
+
+    private List<ExerciseInfo> ordered(Map<ExerciseId, ExerciseInfo> chosen) {
+        int total = solved.size() + chosen.size();
+        Set<ExerciseId> first =
+                total >= FEW && total < TIGHT ? tightFirstPass(chosen.values()) : firstPass(chosen.values());
         return catalog.exercises().stream()
                 .filter(each -> chosen.containsKey(each.id()))
                 .sorted(Comparator.comparing((ExerciseInfo each) -> isOf(each, "hard") && !isNamed(each))
@@ -223,6 +251,13 @@ final class ShortPlanProblemSelector {
         return limits;
     }
 
+    /// False if the company has reports, and none is about this topic.
+    private boolean mayBeAsked(String topic) {
+        return reported.ranks().isEmpty()
+                || Stream.concat(solved.stream(), ranked.stream())
+                        .anyMatch(each -> reported.has(each) && each.topics().contains(topic));
+    }
+
     private static Stream<String> names(ExerciseInfo problem) {
         return Stream.concat(Stream.of(problem.name()), problem.aliases().stream());
     }
@@ -246,11 +281,13 @@ final class ShortPlanProblemSelector {
             this.total = solved.size() + count;
             solved.forEach(this::count);
             int unreported = count - mostReportedFirst.size();
-            if (count < FEW) {
+            boolean hasFew = total < FEW;
+            if (hasFew) {
                 mostReportedFirst.stream().filter(reported::isTop).forEach(this::add);
             }
             CORE.stream()
                     .limit(Math.max(CORE_OF_ALL, Math.ceilDiv(unreported, 3)))
+                    .filter(topic -> !hasFew || mayBeAsked(topic))
                     .forEach(topic -> addOne(each -> each.difficulty() == Difficulty.MEDIUM
                             && each.topics().contains(topic)
                             && !each.topics().contains(SHORTEST_PATH)));

@@ -33,7 +33,7 @@ public record StudySession(
         RETRY,
         /// A timed round. The day keeps up to 15 more minutes free to go over it.
         MOCK,
-        /// A familiar exercise, done as in the interview, on the last day before it.
+        /// A familiar exercise, done out loud as in the interview.
         REHEARSAL,
         /// An exercise for the first time.
         NEW,

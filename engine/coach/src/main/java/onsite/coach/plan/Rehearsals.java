@@ -11,16 +11,34 @@ import onsite.exercise.ExerciseInfo;
 import onsite.exercise.interview.Round;
 import onsite.exercise.interview.RoundType;
 
-/// Rehearses an interview lightly on the last study day: a familiar exercise for each type of its rounds, within an
-/// hour. Nothing is new, because a failure on that day costs more than it teaches.
-final class LastDayRehearsal {
+/// Schedules familiar exercises, to be done out loud as in the interview.
+final class Rehearsals {
     private static final int MINUTES_MAX = 60;
+    private static final int DAYS_BETWEEN_STORIES = 4;
     private static final int STORY_MINUTES = 10;
     private static final int EXERCISE_MINUTES = 20;
 
-    private LastDayRehearsal() {}
+    private Rehearsals() {}
 
-    static void place(DayAgenda agenda) {
+    /// In the second half of a plan, retells a story every few days, the one told longest ago.
+    static void placeStory(DayAgenda agenda) {
+        boolean isDue = 2 * agenda.number() >= agenda.timeline().size()
+                && agenda.number() % DAYS_BETWEEN_STORIES == 0
+                && !agenda.timeline().isShort()
+                && agenda.owed(RoundType.BEHAVIORAL) > -agenda.whole() / 2.0
+                && agenda.shares().has(RoundType.BEHAVIORAL)
+                && agenda.sessions().noneMatch(each -> each.round() == RoundType.BEHAVIORAL);
+        if (isDue && STORY_MINUTES <= agenda.rest()) {
+            agenda.reviews().solvedBefore(agenda.date()).stream()
+                    .filter(each -> each.rounds().getFirst() == RoundType.BEHAVIORAL && agenda.allows(each))
+                    .findFirst()
+                    .ifPresent(story -> agenda.rehearse(story, minutes(story)));
+        }
+    }
+
+    /// Rehearses the interview lightly: one exercise for each type of its rounds, within an hour. Nothing is new,
+    /// because a failure on that day costs more than it teaches.
+    static void placeLastDay(DayAgenda agenda) {
         if (agenda.sessions().anyMatch(each -> each.kind() == StudySession.Kind.MOCK)) {
             return; // no earlier day had room for it
         }
