@@ -23,10 +23,22 @@ public final class Tests implements TestSuite {
         suite.edge("two baskets cost the same", ints(1, 2, 3), 3);
         suite.edge("one price has the digits of two others", ints(1, 2, 12), 15);
         suite.edge("everything fits", ints(PRICE_MAX, 1, 999, 40, 7), BUDGET_MAX);
-        suite.random("few items", 50, r -> input(r.distinctInts(r.between(1, 6), 1, 9), r.between(0, 20)));
-        suite.random("more items", 25, r -> input(r.distinctInts(r.between(7, 10), 1, 40), r.between(10, 70)));
-        suite.random("high prices", 10, r -> input(r.distinctInts(8, 1, PRICE_MAX), r.between(500, 3_000)));
-        suite.extreme("thirteen items that all fit", Rand.seeded(1).distinctInts(13, 1, PRICE_MAX), BUDGET_MAX);
+        suite.random(
+                "few items",
+                50,
+                r -> input(r.distinctInts(r.between(1, 6), 1, 9), r.between(0, 20)));
+        suite.random(
+                "more items",
+                25,
+                r -> input(r.distinctInts(r.between(7, 10), 1, 40), r.between(10, 70)));
+        suite.random(
+                "high prices",
+                10,
+                r -> input(r.distinctInts(8, 1, PRICE_MAX), r.between(500, 3_000)));
+        suite.extreme(
+                "thirteen items that all fit",
+                Rand.seeded(1).distinctInts(13, 1, PRICE_MAX),
+                BUDGET_MAX);
         suite.scale("thirty items and a growing budget", doubling(625, 5), Tests::fullStore);
     }
 
@@ -56,16 +68,23 @@ public final class Tests implements TestSuite {
     }
 
     static void valid(int[] prices, int budget) {
-        require(prices.length >= 1 && prices.length <= ITEMS_MAX, "there are 1 to 30 prices, not " + prices.length);
+        require(
+                prices.length >= 1 && prices.length <= ITEMS_MAX,
+                "there are 1 to 30 prices, not " + prices.length);
         requireAll(prices, 1, PRICE_MAX, "prices");
-        require(Arrays.stream(prices).distinct().count() == prices.length, "all prices are distinct");
-        require(budget >= 0 && budget <= BUDGET_MAX, "budget is between 0 and 30,000, not " + budget);
+        require(
+                Arrays.stream(prices).distinct().count() == prices.length,
+                "all prices are distinct");
+        require(
+                budget >= 0 && budget <= BUDGET_MAX,
+                "budget is between 0 and 30,000, not " + budget);
         require(
                 Arrays.stream(basketsByTotal(prices, budget)).sum() <= BASKETS_MAX,
                 "the answer has at most 10,000 baskets");
     }
 
-    static void check(int[] prices, int budget, List<List<Integer>> expected, List<List<Integer>> actual) {
+    static void check(
+            int[] prices, int budget, List<List<Integer>> expected, List<List<Integer>> actual) {
         Set<List<Integer>> affordable = new HashSet<>();
         for (List<Integer> basket : expected) {
             affordable.add(sorted(basket));

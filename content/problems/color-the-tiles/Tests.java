@@ -33,7 +33,8 @@ public final class Tests implements TestSuite {
         return r.word(length, alphabet).replaceAll("([rgb])\\1", "$1?");
     }
 
-    /// Starts with alternating colors. Each blank tile is between equal colors, and doubles the answer.
+    /// Starts with alternating colors. Each blank tile is between equal colors, and doubles the
+    /// answer.
     private static Input longest(Rand r, int characters) {
         int blanks = 31 - Integer.numberOfLeadingZeros(Math.max(1, characters / TILES_MAX));
         char[] tiles = r.pick("rg", "gb", "br").repeat(TILES_MAX / 2).toCharArray();
@@ -57,7 +58,9 @@ public final class Tests implements TestSuite {
     }
 
     static void valid(String tiles) {
-        require(!tiles.isEmpty() && tiles.length() <= TILES_MAX, "there are 1 to 40 tiles, not " + tiles.length());
+        require(
+                !tiles.isEmpty() && tiles.length() <= TILES_MAX,
+                "there are 1 to 40 tiles, not " + tiles.length());
         require(tiles.matches("[rgb?]*"), "tiles contains only r, g, b and ?");
         require(!tiles.matches(".*(rr|gg|bb).*"), "no two painted neighbors have the same color");
         require(countRows(tiles) <= ROWS_MAX, "the answer has at most 10,000 rows");

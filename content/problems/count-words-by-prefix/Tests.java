@@ -14,12 +14,24 @@ public final class Tests implements TestSuite {
         suite.edge("no word matches", strings("ab"), strings("z"));
         suite.edge("the prefix is longer than the word", strings("go"), strings("gopher"));
         suite.edge("a match inside a word", strings("stone"), strings("ton", "one"));
-        suite.edge("the shorter word comes first", strings("a", "ab", "abc"), strings("abc", "ab", "a"));
-        suite.edge("the longer word comes first", strings("abc", "ab", "a"), strings("a", "ab", "abc"));
-        suite.edge("more words than next letters", strings("node", "note", "now", "net"), strings("n", "no"));
+        suite.edge(
+                "the shorter word comes first",
+                strings("a", "ab", "abc"),
+                strings("abc", "ab", "a"));
+        suite.edge(
+                "the longer word comes first",
+                strings("abc", "ab", "a"),
+                strings("a", "ab", "abc"));
+        suite.edge(
+                "more words than next letters",
+                strings("node", "note", "now", "net"),
+                strings("n", "no"));
         suite.edge("the letters of two words are mixed", strings("az", "za"), strings("aa", "zz"));
         suite.edge("duplicates in both arrays", strings("ab", "ab", "ab"), strings("a", "ab", "a"));
-        suite.edge("the longest strings", strings("z".repeat(20)), strings("z".repeat(20), "z".repeat(19) + "a"));
+        suite.edge(
+                "the longest strings",
+                strings("z".repeat(20)),
+                strings("z".repeat(20), "z".repeat(19) + "a"));
         suite.random("short strings", 50, r -> related(r, r.between(1, 6), 4, "abc"));
         suite.random("all lowercase letters", 20, r -> related(r, r.between(15, 40), 4, ALPHABET));
         suite.random("long strings", 20, r -> related(r, r.between(4, 15), LENGTH_MAX, "abc"));
@@ -33,7 +45,8 @@ public final class Tests implements TestSuite {
         for (int i = 0; i < prefixes.length; i++) {
             String source = r.pick(words);
             String start = source.substring(0, r.between(0, source.length()));
-            int extra = r.between(start.isEmpty() ? 1 : 0, Math.min(3, LENGTH_MAX - start.length()));
+            int extra =
+                    r.between(start.isEmpty() ? 1 : 0, Math.min(3, LENGTH_MAX - start.length()));
             prefixes[i] = start + r.word(extra, alphabet);
         }
         return input(words, prefixes);
@@ -44,7 +57,8 @@ public final class Tests implements TestSuite {
         String[] words = new String[size / 2];
         String[] prefixes = new String[size / 2];
         Arrays.setAll(words, i -> spelled(2 * i));
-        Arrays.setAll(prefixes, i -> spelled(2 * i + r.between(0, 1)).substring(0, r.between(5, 11)));
+        Arrays.setAll(
+                prefixes, i -> spelled(2 * i + r.between(0, 1)).substring(0, r.between(5, 11)));
         return input(words, prefixes);
     }
 
@@ -63,13 +77,19 @@ public final class Tests implements TestSuite {
     }
 
     private static void requireStrings(String[] values, String name) {
-        require(values.length >= 1 && values.length <= COUNT_MAX, name + " has 1 to 20,000 strings");
+        require(
+                values.length >= 1 && values.length <= COUNT_MAX,
+                name + " has 1 to 20,000 strings");
         for (String value : values) {
             require(
                     !value.isEmpty()
                             && value.length() <= LENGTH_MAX
                             && value.chars().allMatch(c -> c >= 'a' && c <= 'z'),
-                    "each string in " + name + " has 1 to 20 lowercase letters, unlike '" + value + "'");
+                    "each string in "
+                            + name
+                            + " has 1 to 20 lowercase letters, unlike '"
+                            + value
+                            + "'");
         }
     }
 }

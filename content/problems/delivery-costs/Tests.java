@@ -18,8 +18,16 @@ public final class Tests implements TestSuite {
         suite.edge("the only road leads to the start", 2, rows(ints(0, 1, 5)), 1);
         suite.edge("the way back is cheaper", 2, rows(ints(0, 1, 5), ints(1, 0, 1)), 0);
         suite.edge("a detour is cheaper", 3, rows(ints(0, 1, 9), ints(0, 2, 1), ints(2, 1, 1)), 0);
-        suite.edge("the direct road is cheaper", 3, rows(ints(0, 2, 3), ints(0, 1, 2), ints(1, 2, 2)), 0);
-        suite.edge("a cycle through the start", 3, rows(ints(0, 1, 1), ints(1, 2, 1), ints(2, 0, 1)), 2);
+        suite.edge(
+                "the direct road is cheaper",
+                3,
+                rows(ints(0, 2, 3), ints(0, 1, 2), ints(1, 2, 2)),
+                0);
+        suite.edge(
+                "a cycle through the start",
+                3,
+                rows(ints(0, 1, 1), ints(1, 2, 1), ints(2, 0, 1)),
+                2);
         suite.edge("a road between unreachable towns", 4, rows(ints(0, 1, 2), ints(2, 3, 1)), 0);
         suite.edge("a line of the most expensive roads", 40, line(40), 0);
         suite.extreme("the highest total", TOWNS_MAX, line(TOWNS_MAX), 0);
@@ -31,7 +39,9 @@ public final class Tests implements TestSuite {
 
     private static Input network(Rand r, int towns, int costMax) {
         int[][] roads = new int[r.between(towns / 2, 3 * towns)][];
-        Arrays.setAll(roads, _ -> ints(r.between(0, towns - 1), r.between(0, towns - 1), r.between(1, costMax)));
+        Arrays.setAll(
+                roads,
+                _ -> ints(r.between(0, towns - 1), r.between(0, towns - 1), r.between(1, costMax)));
         return input(towns, simple(roads), r.between(0, towns - 1));
     }
 
@@ -77,7 +87,9 @@ public final class Tests implements TestSuite {
             require(allBetween(ints(road[0], road[1]), 0, n - 1), "towns are numbered 0 to n - 1");
             require(road[2] >= 1 && road[2] <= COST_MAX, "each cost is between 1 and 1,000");
         }
-        require(simple(roads).length == roads.length, "no road repeats or leads from a town to itself");
+        require(
+                simple(roads).length == roads.length,
+                "no road repeats or leads from a town to itself");
         require(start >= 0 && start < n, "start is between 0 and n - 1, not " + start);
     }
 }

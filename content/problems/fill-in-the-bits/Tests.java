@@ -20,7 +20,8 @@ public final class Tests implements TestSuite {
         suite.random("short messages", 40, r -> input(r.word(r.between(1, 6), "01?")));
         suite.random("longer messages", 20, r -> input(r.word(r.between(7, 10), "01?")));
         suite.extreme("the longest readable message", "110".repeat(10));
-        suite.extreme("both ends of the longest message are unreadable", "?" + "01".repeat(14) + "?");
+        suite.extreme(
+                "both ends of the longest message are unreadable", "?" + "01".repeat(14) + "?");
         suite.extreme("twelve question marks in a row", "?".repeat(UNREADABLE_MAX));
         suite.scale("more and more question marks", doubling(LENGTH_MAX << 8, 5), Tests::longest);
     }
@@ -39,6 +40,8 @@ public final class Tests implements TestSuite {
                 !pattern.isEmpty() && pattern.length() <= LENGTH_MAX,
                 "pattern has 1 to 30 characters, not " + pattern.length());
         require(pattern.matches("[01?]*"), "pattern contains only 0, 1 and ?");
-        require(pattern.chars().filter(c -> c == '?').count() <= UNREADABLE_MAX, "at most 12 characters are ?");
+        require(
+                pattern.chars().filter(c -> c == '?').count() <= UNREADABLE_MAX,
+                "at most 12 characters are ?");
     }
 }

@@ -1,8 +1,7 @@
 import static onsite.tests.Values.*;
 
-import onsite.tests.*;
-
 import java.util.stream.IntStream;
+import onsite.tests.*;
 
 public final class Tests implements TestSuite {
     private static final int JOBS_MAX = 200_000;

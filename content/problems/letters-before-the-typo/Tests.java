@@ -15,11 +15,20 @@ public final class Tests implements TestSuite {
         suite.edge("typing stops inside a word", strings("stone"), strings("s", "ston"));
         suite.edge("typing goes past a word", strings("go"), strings("gopher"));
         suite.edge("letters match again after the typo", strings("abc"), strings("axc", "axbc"));
-        suite.edge("two words share a prefix", strings("node", "note"), strings("node", "note", "nose"));
-        suite.edge("one word starts with another", strings("ab", "abcd", "a"), strings("abc", "abcde"));
+        suite.edge(
+                "two words share a prefix",
+                strings("node", "note"),
+                strings("node", "note", "nose"));
+        suite.edge(
+                "one word starts with another",
+                strings("ab", "abcd", "a"),
+                strings("abc", "abcde"));
         suite.edge("the letters of two words are mixed", strings("az", "za"), strings("aa", "zz"));
         suite.edge("duplicates in both arrays", strings("ab", "ab"), strings("ac", "b", "ac"));
-        suite.edge("the longest strings", strings("z".repeat(20)), strings("z".repeat(20), "z".repeat(19) + "a"));
+        suite.edge(
+                "the longest strings",
+                strings("z".repeat(20)),
+                strings("z".repeat(20), "z".repeat(19) + "a"));
         suite.random("short strings", 50, r -> related(r, r.between(1, 6), 4, "abc"));
         suite.random("all lowercase letters", 20, r -> related(r, r.between(15, 40), 4, ALPHABET));
         suite.random("long strings", 20, r -> related(r, r.between(4, 15), LENGTH_MAX, "abc"));
@@ -33,7 +42,8 @@ public final class Tests implements TestSuite {
         for (int i = 0; i < typed.length; i++) {
             String source = r.pick(words);
             String start = source.substring(0, r.between(0, source.length()));
-            int extra = r.between(start.isEmpty() ? 1 : 0, Math.min(3, LENGTH_MAX - start.length()));
+            int extra =
+                    r.between(start.isEmpty() ? 1 : 0, Math.min(3, LENGTH_MAX - start.length()));
             typed[i] = start + r.word(extra, alphabet);
         }
         return input(words, typed);
@@ -63,13 +73,19 @@ public final class Tests implements TestSuite {
     }
 
     private static void requireStrings(String[] values, String name) {
-        require(values.length >= 1 && values.length <= COUNT_MAX, name + " has 1 to 20,000 strings");
+        require(
+                values.length >= 1 && values.length <= COUNT_MAX,
+                name + " has 1 to 20,000 strings");
         for (String value : values) {
             require(
                     !value.isEmpty()
                             && value.length() <= LENGTH_MAX
                             && value.chars().allMatch(c -> c >= 'a' && c <= 'z'),
-                    "each string in " + name + " has 1 to 20 lowercase letters, unlike '" + value + "'");
+                    "each string in "
+                            + name
+                            + " has 1 to 20 lowercase letters, unlike '"
+                            + value
+                            + "'");
         }
     }
 }

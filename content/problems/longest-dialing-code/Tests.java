@@ -14,12 +14,22 @@ public final class Tests implements TestSuite {
         suite.edge("no code matches", strings("12"), strings("9"));
         suite.edge("the code is longer than the number", strings("123"), strings("12"));
         suite.edge("a code inside the number", strings("23"), strings("1234", "2139"));
-        suite.edge("the shorter code comes first", strings("1", "12", "123"), strings("1239", "129", "19"));
-        suite.edge("the longer code comes first", strings("123", "12", "1"), strings("1239", "129", "19"));
-        suite.edge("a longer code matches only partway", strings("1", "1234"), strings("1239", "123"));
+        suite.edge(
+                "the shorter code comes first",
+                strings("1", "12", "123"),
+                strings("1239", "129", "19"));
+        suite.edge(
+                "the longer code comes first",
+                strings("123", "12", "1"),
+                strings("1239", "129", "19"));
+        suite.edge(
+                "a longer code matches only partway", strings("1", "1234"), strings("1239", "123"));
         suite.edge("leading zeros", strings("07", "7", "00"), strings("071", "71", "007", "0"));
         suite.edge("a repeated number", strings("9", "0"), strings("90", "09", "90"));
-        suite.edge("the longest strings", strings("9".repeat(20), "9"), strings("9".repeat(20), "9".repeat(19) + "8"));
+        suite.edge(
+                "the longest strings",
+                strings("9".repeat(20), "9"),
+                strings("9".repeat(20), "9".repeat(19) + "8"));
         suite.random("short strings", 50, r -> related(r, r.between(1, 6), 4, "012"));
         suite.random("all digits", 20, r -> related(r, r.between(15, 40), 4, ALPHABET));
         suite.random("long strings", 20, r -> related(r, r.between(4, 15), LENGTH_MAX, "012"));
@@ -33,7 +43,8 @@ public final class Tests implements TestSuite {
         for (int i = 0; i < numbers.length; i++) {
             String source = r.pick(codes);
             String start = source.substring(0, r.between(0, source.length()));
-            int extra = r.between(start.isEmpty() ? 1 : 0, Math.min(3, LENGTH_MAX - start.length()));
+            int extra =
+                    r.between(start.isEmpty() ? 1 : 0, Math.min(3, LENGTH_MAX - start.length()));
             numbers[i] = start + r.word(extra, alphabet);
         }
         return input(codes, numbers);
@@ -68,7 +79,9 @@ public final class Tests implements TestSuite {
     }
 
     private static void requireStrings(String[] values, String name) {
-        require(values.length >= 1 && values.length <= COUNT_MAX, name + " has 1 to 20,000 strings");
+        require(
+                values.length >= 1 && values.length <= COUNT_MAX,
+                name + " has 1 to 20,000 strings");
         for (String value : values) {
             require(
                     !value.isEmpty()

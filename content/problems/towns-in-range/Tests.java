@@ -19,16 +19,37 @@ public final class Tests implements TestSuite {
         suite.edge("one mile too far", 2, rows(ints(0, 1, 5)), 0, 4);
         suite.edge("a road listed from its far end", 2, rows(ints(0, 1, 2)), 1, 3);
         suite.edge("each road fits, but not both", 3, rows(ints(0, 1, 3), ints(1, 2, 3)), 0, 5);
-        suite.edge("two routes to the same town", 3, rows(ints(0, 1, 1), ints(1, 2, 1), ints(0, 2, 2)), 0, 9);
+        suite.edge(
+                "two routes to the same town",
+                3,
+                rows(ints(0, 1, 1), ints(1, 2, 1), ints(0, 2, 2)),
+                0,
+                9);
         suite.edge(
                 "only the detour leaves enough range",
-                4, rows(ints(0, 1, 5), ints(0, 2, 1), ints(2, 1, 1), ints(1, 3, 3)), 0, 5);
+                4,
+                rows(ints(0, 1, 5), ints(0, 2, 1), ints(2, 1, 1), ints(1, 3, 3)),
+                0,
+                5);
         suite.edge(
                 "only the direct road leaves enough range",
-                4, rows(ints(0, 1, 2), ints(1, 2, 2), ints(0, 2, 3), ints(2, 3, 3)), 0, 6);
-        suite.edge("unreachable towns and the highest limit", 4, rows(ints(0, 1, 2), ints(2, 3, 1)), 0, 20_000_000);
+                4,
+                rows(ints(0, 1, 2), ints(1, 2, 2), ints(0, 2, 3), ints(2, 3, 3)),
+                0,
+                6);
+        suite.edge(
+                "unreachable towns and the highest limit",
+                4,
+                rows(ints(0, 1, 2), ints(2, 3, 1)),
+                0,
+                20_000_000);
         suite.edge("a line of the longest roads", 40, line(40), 0, 38_000);
-        suite.extreme("the longest route is one mile too long", TOWNS_MAX, line(TOWNS_MAX), 0, 19_998_999);
+        suite.extreme(
+                "the longest route is one mile too long",
+                TOWNS_MAX,
+                line(TOWNS_MAX),
+                0,
+                19_998_999);
         suite.random("few towns", 50, r -> network(r, r.between(2, 7), 9));
         suite.random("more towns", 30, r -> network(r, r.between(8, 40), 20));
         suite.random("a wide range of lengths", 20, r -> network(r, r.between(4, 30), LENGTH_MAX));
@@ -37,8 +58,18 @@ public final class Tests implements TestSuite {
 
     private static Input network(Rand r, int towns, int lengthMax) {
         int[][] roads = new int[r.between(towns / 2, 3 * towns)][];
-        Arrays.setAll(roads, _ -> ints(r.between(0, towns - 1), r.between(0, towns - 1), r.between(1, lengthMax)));
-        return input(towns, simple(roads), r.between(0, towns - 1), r.between(lengthMax / 2, 2 * lengthMax));
+        Arrays.setAll(
+                roads,
+                _ ->
+                        ints(
+                                r.between(0, towns - 1),
+                                r.between(0, towns - 1),
+                                r.between(1, lengthMax)));
+        return input(
+                towns,
+                simple(roads),
+                r.between(0, towns - 1),
+                r.between(lengthMax / 2, 2 * lengthMax));
     }
 
     /// A third of `size` are towns in a line. The other roads skip one or two towns.
@@ -83,8 +114,12 @@ public final class Tests implements TestSuite {
             require(allBetween(ints(road[0], road[1]), 0, n - 1), "towns are numbered 0 to n - 1");
             require(road[2] >= 1 && road[2] <= LENGTH_MAX, "each length is between 1 and 1,000");
         }
-        require(simple(roads).length == roads.length, "no road repeats or leads from a town to itself");
+        require(
+                simple(roads).length == roads.length,
+                "no road repeats or leads from a town to itself");
         require(start >= 0 && start < n, "start is between 0 and n - 1, not " + start);
-        require(limit >= 0 && limit <= 20_000_000, "limit is between 0 and 20,000,000, not " + limit);
+        require(
+                limit >= 0 && limit <= 20_000_000,
+                "limit is between 0 and 20,000,000, not " + limit);
     }
 }

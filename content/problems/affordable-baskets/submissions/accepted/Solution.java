@@ -8,7 +8,8 @@ class Solution {
         return found;
     }
 
-    private void explore(int[] prices, int start, int left, List<Integer> path, List<List<Integer>> found) {
+    private void explore(
+            int[] prices, int start, int left, List<Integer> path, List<List<Integer>> found) {
         found.add(new ArrayList<>(path));
         for (int i = start; i < prices.length; i++) {
             if (prices[i] > left) {

@@ -15,7 +15,8 @@ class Solution {
     int[] deliveryCosts(int n, int[][] roads, int start) {
         Map<Integer, List<Road>> leaving = new HashMap<>();
         for (int[] road : roads) {
-            leaving.computeIfAbsent(road[0], _ -> new ArrayList<>()).add(new Road(road[1], road[2]));
+            leaving.computeIfAbsent(road[0], _ -> new ArrayList<>())
+                    .add(new Road(road[1], road[2]));
         }
 
         int[] costs = new int[n];

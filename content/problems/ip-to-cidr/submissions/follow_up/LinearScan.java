@@ -11,7 +11,9 @@ class Solution {
         for (long address = first; address < first + n; address++) {
             long start = address;
             int size = 0;
-            while (count > 0 && bits[count - 1] == size && starts[count - 1] == (start ^ 1L << size)) {
+            while (count > 0
+                    && bits[count - 1] == size
+                    && starts[count - 1] == (start ^ 1L << size)) {
                 start = starts[--count];
                 size++;
             }
@@ -21,7 +23,16 @@ class Solution {
         List<String> blocks = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             long at = starts[i];
-            blocks.add((at >> 24) + "." + (at >> 16 & 255) + "." + (at >> 8 & 255) + "." + (at & 255) + "/" + (32 - bits[i]));
+            blocks.add(
+                    (at >> 24)
+                            + "."
+                            + (at >> 16 & 255)
+                            + "."
+                            + (at >> 8 & 255)
+                            + "."
+                            + (at & 255)
+                            + "/"
+                            + (32 - bits[i]));
         }
         return blocks;
     }

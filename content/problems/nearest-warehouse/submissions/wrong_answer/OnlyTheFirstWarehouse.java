@@ -15,8 +15,10 @@ class Solution {
     int[] nearestWarehouse(int n, int[][] roads, int[] warehouses) {
         Map<Integer, List<Road>> leaving = new HashMap<>();
         for (int[] road : roads) {
-            leaving.computeIfAbsent(road[0], _ -> new ArrayList<>()).add(new Road(road[1], road[2]));
-            leaving.computeIfAbsent(road[1], _ -> new ArrayList<>()).add(new Road(road[0], road[2]));
+            leaving.computeIfAbsent(road[0], _ -> new ArrayList<>())
+                    .add(new Road(road[1], road[2]));
+            leaving.computeIfAbsent(road[1], _ -> new ArrayList<>())
+                    .add(new Road(road[0], road[2]));
         }
 
         int[] distances = new int[n];

@@ -15,8 +15,8 @@ import onsite.exercise.Language;
 import onsite.exercise.Problem;
 import onsite.exercise.Signature;
 import onsite.exercise.Submission;
-import onsite.harness.NameMatcher;
 import onsite.exercise.text.HumanFormat;
+import onsite.harness.NameMatcher;
 import onsite.judge.source.SourceText;
 import onsite.runner.language.Compilation;
 import onsite.runner.language.Program;
@@ -69,7 +69,8 @@ record DriverCode(Driver driver, Signature signature, Submission submission) {
         }
         Language language = submission.language();
         String spelling = function.get().name();
-        String call = language == Language.PYTHON ? driver.call() : driver.call().replace(name + "(", spelling + "(");
+        String call =
+                language == Language.PYTHON ? driver.call() : driver.call().replace(name + "(", spelling + "(");
         if (SignatureAdapters.declares(source, "Solution")) {
             return call;
         }

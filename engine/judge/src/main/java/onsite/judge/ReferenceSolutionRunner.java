@@ -191,7 +191,8 @@ public final class ReferenceSolutionRunner {
     /// Compiles one of the package's submissions. The caller closes it.
     public Program compiled(Problem problem, ExampleSubmission packaged)
             throws IOException, InterruptedException, BrokenPackageException {
-        return compiled(problem, read(problem, packaged), packaged.file().getFileName().toString());
+        return compiled(
+                problem, read(problem, packaged), packaged.file().getFileName().toString());
     }
 
     /// Compiles code of the package. The caller closes it.

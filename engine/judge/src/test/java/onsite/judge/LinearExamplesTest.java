@@ -34,7 +34,9 @@ class LinearExamplesTest {
 
     private static boolean isLogarithmic(Problem problem) {
         return problem.complexity().time() == ComplexityClass.LOGARITHMIC
-                || problem.bound().filter(bound -> bound.time().startsWith("log")).isPresent()
+                || problem.bound()
+                        .filter(bound -> bound.time().startsWith("log"))
+                        .isPresent()
                 || problem.topics().contains("binary-search");
     }
 

@@ -108,10 +108,7 @@ final class StoriesViewBuilder {
                 saved.id(),
                 saved.body().title(),
                 coverage.uses(saved.body()),
-                remembered
-                        .of(StoriesFeature.id(saved))
-                        .map(dates::standing)
-                        .orElse(""),
+                remembered.of(StoriesFeature.id(saved)).map(dates::standing).orElse(""),
                 StoryFeedbackView.of(saved.body()),
                 new StorySubjects(app).of(saved, level).map(subject -> subject.view(journal)));
     }

@@ -151,21 +151,21 @@ public final class AssignmentPages implements Routes {
         var details = new StoredInterviewTarget.Details(
                 Optional.empty(), Optional.empty(), true, Optional.of(assignment.due()));
         var target = new StoredInterviewTarget(
-                plan.company(),
-                plan.level(),
-                assignment.due(),
-                plan.minutesADay(),
-                before.map(StoredInterviewTarget::daysOff).orElseGet(TreeSet::new),
-                before.map(StoredInterviewTarget::datesOff).orElseGet(TreeSet::new),
-                before.map(StoredInterviewTarget::languages).orElseGet(TreeSet::new),
-                before.map(StoredInterviewTarget::known).orElseGet(TreeSet::new),
-                StudyDay.of(app.now(), app.zone()),
-                app.now(),
-                plan.list(),
-                Optional.empty(),
-                List.of(),
-                Optional.of(details))
-.withTime(before.map(StoredInterviewTarget::time).orElse(StudyTime.of(plan.minutesADay())));
+                        plan.company(),
+                        plan.level(),
+                        assignment.due(),
+                        plan.minutesADay(),
+                        before.map(StoredInterviewTarget::daysOff).orElseGet(TreeSet::new),
+                        before.map(StoredInterviewTarget::datesOff).orElseGet(TreeSet::new),
+                        before.map(StoredInterviewTarget::languages).orElseGet(TreeSet::new),
+                        before.map(StoredInterviewTarget::known).orElseGet(TreeSet::new),
+                        StudyDay.of(app.now(), app.zone()),
+                        app.now(),
+                        plan.list(),
+                        Optional.empty(),
+                        List.of(),
+                        Optional.of(details))
+                .withTime(before.map(StoredInterviewTarget::time).orElse(StudyTime.of(plan.minutesADay())));
         // The member is asked first, so this may take the place of their own plan. Their applications keep their dates.
         return before.map(own -> target.replacing(own, course.today()))
                 .filter(kept -> kept.others().isEmpty())

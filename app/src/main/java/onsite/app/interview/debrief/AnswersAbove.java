@@ -42,6 +42,8 @@ final class AnswersAbove {
                 .flatMap(mock.app().interview()::example)
                 .filter(story -> story.levels().isPresent())
                 .map(story -> new Link(
-                        level.invitation(), new StoryExampleView(story).address() + "#" + level.anchor(), story.name()));
+                        level.invitation(),
+                        new StoryExampleView(story).address() + "#" + level.anchor(),
+                        story.name()));
     }
 }

@@ -183,7 +183,8 @@ public record RoundExercisePicker(InterviewContent content, UserContext user, Ra
             case ExerciseDraw.InKnownLanguage _ -> ofKind;
             case ExerciseDraw.Chosen _ -> Stream.empty();
             case ExerciseDraw.ForRoundType _, ExerciseDraw.AsInLoop _ ->
-                askable(user.exercises(), languages()).filter(each -> each.rounds().contains(kind.countsAs()));
+                askable(user.exercises(), languages())
+                        .filter(each -> each.rounds().contains(kind.countsAs()));
         };
         return eligible.filter(each -> !kind.isAssessment() && !each.id().isPasted())
                 .sorted(Comparator.comparing(ExerciseInfo::name, String.CASE_INSENSITIVE_ORDER))
@@ -269,7 +270,8 @@ public record RoundExercisePicker(InterviewContent content, UserContext user, Ra
     private RoundPlan withOneExercise(RoundKind kind) {
         ExerciseRegistry all = user.exercises();
         ExerciseId drawn = switch (kind.draw()) {
-            case ExerciseDraw.OfKind draw -> fresh(all.all(kind.exerciseKind()).filter(draw.eligible()).filter(taught()));
+            case ExerciseDraw.OfKind draw ->
+                fresh(all.all(kind.exerciseKind()).filter(draw.eligible()).filter(taught()));
             case ExerciseDraw.Chosen draw -> draw.from().apply(all);
             case ExerciseDraw.InKnownLanguage _ ->
                 fresh(all.in(languages(), _ -> false).all(kind.exerciseKind()));

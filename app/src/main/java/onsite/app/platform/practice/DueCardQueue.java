@@ -135,7 +135,8 @@ public record DueCardQueue(
     private static int plannedCards(PracticeHistory practice, LocalDate today) {
         return practice.target()
                 .filter(target -> target.date().isAfter(today))
-                .map(target -> Math.max(NEW_A_DAY, Planner.cardMinutes(target.time().on(today)) * 60 / SECONDS_PER_CARD))
+                .map(target ->
+                        Math.max(NEW_A_DAY, Planner.cardMinutes(target.time().on(today)) * 60 / SECONDS_PER_CARD))
                 .orElse(Integer.MAX_VALUE);
     }
 

@@ -81,7 +81,8 @@ public record LessonProgress(
     private long solved(Lesson lesson) {
         return lesson.exercises().stream()
                 .filter(practiced::isDone)
-                .filter(id -> lesson.practice().contains(id) || curriculum().pathOf(id).isEmpty())
+                .filter(id -> lesson.practice().contains(id)
+                        || curriculum().pathOf(id).isEmpty())
                 .count();
     }
 

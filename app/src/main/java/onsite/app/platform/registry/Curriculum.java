@@ -23,7 +23,8 @@ public final class Curriculum {
     ///
     /// @param after the paths that it builds on
     /// @param placement the problem that shows that somebody knows its basics
-    public record Settings(Slug lesson, Optional<Boolean> essential, Optional<List<Slug>> after, Optional<Slug> placement) {}
+    public record Settings(
+            Slug lesson, Optional<Boolean> essential, Optional<List<Slug>> after, Optional<Slug> placement) {}
 
     private final List<LearningPath> paths;
     private final Map<ExerciseId, LearningPath> pathsByStep = new HashMap<>();
@@ -108,7 +109,9 @@ public final class Curriculum {
     public SequencedMap<ExerciseId, List<LearningPath>> placement() {
         SequencedMap<ExerciseId, List<LearningPath>> all = new LinkedHashMap<>();
         for (LearningPath path : paths) {
-            placement(path).ifPresent(problem -> all.computeIfAbsent(problem, _ -> new ArrayList<>()).add(path));
+            placement(path)
+                    .ifPresent(problem ->
+                            all.computeIfAbsent(problem, _ -> new ArrayList<>()).add(path));
         }
         return all;
     }

@@ -29,7 +29,11 @@ import onsite.exercise.Slug;
 ///
 /// @param lessons in the order of their chapters; unlisted ones come last
 public record LessonCatalog(
-        List<Chapter> chapters, List<Lesson> lessons, List<Lesson> worked, Curriculum curriculum, List<Diagnostic> diagnostics) {
+        List<Chapter> chapters,
+        List<Lesson> lessons,
+        List<Lesson> worked,
+        Curriculum curriculum,
+        List<Diagnostic> diagnostics) {
     public static final String FOLDER = "lessons";
 
     private static final String CHAPTERS = "chapters.yaml";
@@ -121,7 +125,8 @@ public record LessonCatalog(
                 chapters.stream().flatMap(each -> each.lessons().stream()).toList();
         lessons.sort(Comparator.comparingInt(
                 each -> Math.floorMod(order.indexOf(each.id().slug()), order.size() + 1)));
-        return new LessonCatalog(chapters, lessons, worked, new Curriculum(lessons, paths, roadmap(content)), diagnostics.all());
+        return new LessonCatalog(
+                chapters, lessons, worked, new Curriculum(lessons, paths, roadmap(content)), diagnostics.all());
     }
 
     private static List<Roadmap.Topic> roadmap(LoadedContent content) {

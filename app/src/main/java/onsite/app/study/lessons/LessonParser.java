@@ -52,7 +52,8 @@ final class LessonParser {
     static List<LessonBlock> parse(Lesson lesson, LoadedContent content, ErrorSink mistakes) {
         var parser = new LessonParser(lesson, content, mistakes);
         String text = lesson.markdown().replaceFirst(".*", "");
-        return Markdown.split(text, html -> new LessonBlock.Prose(AnswerLevel.withAnchors(html)), parser::block).stream()
+        return Markdown.split(text, html -> new LessonBlock.Prose(AnswerLevel.withAnchors(html)), parser::block)
+                .stream()
                 .filter(block -> !block.equals(MERGED))
                 .toList();
     }

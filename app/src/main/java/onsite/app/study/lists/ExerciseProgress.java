@@ -76,11 +76,7 @@ record ExerciseProgress(
         String standing = switch (state) {
             case NEW -> "";
             case TRIED -> isRunning(id) ? "Running" : "Started";
-            case SOLVED ->
-                remembered
-                        .of(id)
-                        .map(dates::standing)
-                        .orElse("Done");
+            case SOLVED -> remembered.of(id).map(dates::standing).orElse("Done");
         };
 
         return new ExerciseListItem(

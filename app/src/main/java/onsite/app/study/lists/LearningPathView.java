@@ -46,7 +46,12 @@ public record LearningPathView(
                 .or(() -> first(all, path -> !path.problems().stream().allMatch(progress.remembered()::isDone)))
                 .or(() -> all.stream().findFirst())
                 .map(path -> new LearningPathView(
-                        path, lessons.neededBefore(path.lesson()), lessons.isFinished(path.lesson()), items(path, user, progress), all, open))
+                        path,
+                        lessons.neededBefore(path.lesson()),
+                        lessons.isFinished(path.lesson()),
+                        items(path, user, progress),
+                        all,
+                        open))
                 .filter(view -> !view.problems.isEmpty());
     }
 

@@ -16,7 +16,9 @@ import onsite.exercise.ExerciseId;
 ///     that it's based on, or else the epoch
 /// @param minutes for all of its steps, if the candidate said that they have more or less time than usual
 public record DailyTodoList(
-        List<Step> steps, Instant targetAt, @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Integer> minutes) {
+        List<Step> steps,
+        Instant targetAt,
+        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Integer> minutes) {
     /// The to-do list of a day, by its date.
     public static final JournalEntryKind<DailyTodoList> KIND =
             JournalEntryKind.of("day", DailyTodoList.class, Trait.COUNTED_BY_ID, Trait.COMPUTED);
@@ -37,8 +39,10 @@ public record DailyTodoList(
     public static void expire(Journal journal, LocalDate day, Instant now) {
         var lists = journal.entries(KIND);
         lists.find(day.toString())
-                .ifPresent(
-                        old -> lists.put(old.id(), new DailyTodoList(old.body().steps(), now, old.body().minutes()), now));
+                .ifPresent(old -> lists.put(
+                        old.id(),
+                        new DailyTodoList(old.body().steps(), now, old.body().minutes()),
+                        now));
     }
 
     /// @param kind such as `review`

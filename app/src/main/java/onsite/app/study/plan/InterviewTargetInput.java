@@ -130,20 +130,21 @@ public record InterviewTargetInput(
             weekdays.addAll(before.get().daysOff());
         }
         return new StoredInterviewTarget(
-                slug,
-                chosen,
-                on,
-                week.time().usual(),
-                weekdays,
-                sameDays ? before.get().datesOff() : dates,
-                each(languages, before.map(StoredInterviewTarget::languages), InterviewTargetInput::language),
-                each(known, before.map(StoredInterviewTarget::known), word -> topic(word, topics)),
-                same.map(StoredInterviewTarget::startedOn).orElse(today),
-                now,
-                list(before, lists),
-                same.flatMap(StoredInterviewTarget::firstDate),
-                List.of(),
-                Optional.empty()).withTime(week.time());
+                        slug,
+                        chosen,
+                        on,
+                        week.time().usual(),
+                        weekdays,
+                        sameDays ? before.get().datesOff() : dates,
+                        each(languages, before.map(StoredInterviewTarget::languages), InterviewTargetInput::language),
+                        each(known, before.map(StoredInterviewTarget::known), word -> topic(word, topics)),
+                        same.map(StoredInterviewTarget::startedOn).orElse(today),
+                        now,
+                        list(before, lists),
+                        same.flatMap(StoredInterviewTarget::firstDate),
+                        List.of(),
+                        Optional.empty())
+                .withTime(week.time());
     }
 
     private Optional<String> list(Optional<StoredInterviewTarget> before, List<ProblemList> lists) {

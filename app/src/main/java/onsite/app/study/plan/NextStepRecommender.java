@@ -137,7 +137,8 @@ public final class NextStepRecommender {
         return lessons.nextOnPath(done, practice.exercises()).map(next -> {
             LearningPath path = lessons.curriculum().pathOf(done).orElseThrow();
             Step step = PracticeSuggester.step(StudySession.Kind.NEW, next);
-            return exercise(step, next, remembered, "Learning path: " + path.lesson().title(), false);
+            return exercise(
+                    step, next, remembered, "Learning path: " + path.lesson().title(), false);
         });
     }
 

@@ -45,10 +45,12 @@ public record PlacementPages(AppContext app, PerPersonCache<StudyPlanService> pl
     private void show(UserContext user, Context context) {
         LessonProgress progress = user.lessons();
         List<Row> rows = new ArrayList<>();
-        progress.curriculum().placement().forEach((id, paths) -> user.exercises()
-                .find(id)
-                .ifPresent(problem -> rows.add(row(problem, paths, progress))));
-        boolean followsPaths = user.target().filter(StoredInterviewTarget::followsPaths).isPresent();
+        progress.curriculum()
+                .placement()
+                .forEach((id, paths) ->
+                        user.exercises().find(id).ifPresent(problem -> rows.add(row(problem, paths, progress))));
+        boolean followsPaths =
+                user.target().filter(StoredInterviewTarget::followsPaths).isPresent();
         app.show(context, "study/plan/placement", "Placement", Section.TODAY, new View(rows, followsPaths));
     }
 
@@ -56,7 +58,9 @@ public record PlacementPages(AppContext app, PerPersonCache<StudyPlanService> pl
         boolean passed = progress.isPlacedOut(paths.getFirst());
         String result = progress.practiced()
                 .of(problem.id())
-                .map(known -> passed ? "You skip the basics." : "The basics stay in your plan. " + known.last().reason())
+                .map(known -> passed
+                        ? "You skip the basics."
+                        : "The basics stay in your plan. " + known.last().reason())
                 .orElse("");
         String patterns = paths.stream().map(path -> path.lesson().title()).collect(Collectors.joining(" · "));
         return new Row(problem, patterns, passed, result);

@@ -51,7 +51,11 @@ public final class PlanCommand implements Callable<Integer> {
     @Option(names = "--weeks", paramLabel = "N", description = "weeks until the interview")
     private String weeks = "";
 
-    @Option(names = "--hours", paramLabel = "H", description = "hours per day, such as 1.5; or for weekdays and weekends, such as 1,3; or seven values from Monday on")
+    @Option(
+            names = "--hours",
+            paramLabel = "H",
+            description =
+                    "hours per day, such as 1.5; or for weekdays and weekends, such as 1,3; or seven values from Monday on")
     private String hours = "";
 
     @Option(names = "--days-off", paramLabel = "D,D,…", description = "weekdays and dates, such as sat,sun")

@@ -39,7 +39,7 @@ public final class PlanPrinter {
                 .strong(HumanFormat.count(plan.days().size(), "study day")
                         + " of "
                         + plan.target().time().words()
- + (plan.target().time().byDay().isEmpty() ? "" : ",")
+                        + (plan.target().time().byDay().isEmpty() ? "" : ",")
                         + (hasDate ? " until your " + interview + " on " : " until ")
                         + plan.target().interviews().getLast().date()));
         paragraphs(
@@ -110,8 +110,7 @@ public final class PlanPrinter {
 
     private static void standing(Plan plan, PrintStream out) {
         var standing = plan.standing();
-        String time = StudyTime.words(standing.actualMinutes()) + " of "
-                + StudyTime.words(standing.expectedMinutes());
+        String time = StudyTime.words(standing.actualMinutes()) + " of " + StudyTime.words(standing.expectedMinutes());
         String problems =
                 standing.actualExercises() + " of " + HumanFormat.count(standing.expectedExercises(), "problem");
         out.println(TextLayout.padded("so far", LABEL) + time + ", " + problems);

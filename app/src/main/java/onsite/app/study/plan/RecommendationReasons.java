@@ -51,7 +51,9 @@ public final class RecommendationReasons {
     /// Such as `On NeetCode 150. Trees: asked often, a must at every level.`; may be empty.
     public String of(DailyTodoList.Step step) {
         if (isRepeat(step)) {
-            return PlanSteps.exercise(step).map(id -> lastTime(id, planning.today())).orElse("");
+            return PlanSteps.exercise(step)
+                    .map(id -> lastTime(id, planning.today()))
+                    .orElse("");
         }
         return all(step).stream().map(Reason::withDetail).collect(Collectors.joining(" "));
     }
@@ -61,8 +63,7 @@ public final class RecommendationReasons {
     }
 
     static boolean isRepeat(DailyTodoList.Step step) {
-        return step.kind().equals(StudySession.Kind.REVIEW.id())
-                || step.kind().equals(StudySession.Kind.RETRY.id());
+        return step.kind().equals(StudySession.Kind.REVIEW.id()) || step.kind().equals(StudySession.Kind.RETRY.id());
     }
 
     /// Names the help that an exercise took, and its due date if the plan has no room for it until a later day.

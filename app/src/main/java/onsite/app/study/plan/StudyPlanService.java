@@ -241,7 +241,11 @@ public final class StudyPlanService {
                     lessons,
                     planLessons.unread(lessons, exercises, interviews(target)));
             StudyTime time = given.minutesLeft().isPresent()
-                    ? target.time().with(today, remembered.on(today).minutesInAll() + given.minutesLeft().getAsInt())
+                    ? target.time()
+                            .with(
+                                    today,
+                                    remembered.on(today).minutesInAll()
+                                            + given.minutesLeft().getAsInt())
                     : target.time();
             PlanOutcome outcome = open.isPresent()
                     ? Planner.planAround(open.get(), target(target, time), chosen, history, today)

@@ -122,8 +122,9 @@ public final class TodayPages implements Routes {
         String rest = practice.isEmpty() && target.isPresent() ? "Day off" : "All done";
         boolean isStudyDay = target.filter(there -> there.date().isAfter(today) && !there.isOff(today))
                 .isPresent();
-        boolean offersPlacement = target.filter(StoredInterviewTarget::followsPaths).isPresent()
-                && remembered.all(ExerciseId.PROBLEM).size() < PLACEMENT_UNTIL;
+        boolean offersPlacement =
+                target.filter(StoredInterviewTarget::followsPaths).isPresent()
+                        && remembered.all(ExerciseId.PROBLEM).size() < PLACEMENT_UNTIL;
         Checklist checklist = lists.of(user).checklist();
         boolean replaceable = own.filter(step -> !step.kind().equals(PracticeSuggester.CARDS))
                 .filter(step -> !step.exercises().isEmpty())

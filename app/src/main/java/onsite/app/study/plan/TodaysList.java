@@ -44,7 +44,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Today's to-do list. It's created when the candidate first looks at it, and stays fixed until 4 a.m., so that they
-/// can finish it. Only a new target, a new interview or less time changes it, and easy exercises leave it once they're outgrown.
+/// can finish it. Only a new target, a new interview or less time changes it, and easy exercises leave it once they're
+/// outgrown.
 ///
 /// Thread-safe.
 public final class TodaysList {

@@ -33,7 +33,10 @@ public record HelpedProblems(int alone, List<Helped> helped) {
                 .filter(known -> known.help() != HelpUsed.NONE)
                 .sorted(Comparator.comparing(dates::day))
                 .map(known -> new Helped(
-                        practice.exercises().find(known.exercise()).orElseThrow().name(),
+                        practice.exercises()
+                                .find(known.exercise())
+                                .orElseThrow()
+                                .name(),
                         ExerciseRegistry.address(known.exercise()),
                         known.help(),
                         dates.standing(known)))

@@ -106,7 +106,9 @@ class ObjectDesignRoundTest {
                 var body = Map.of("problem", id, "language", "java", "files", solution.at(stage));
                 var response = round.api().post("/api/v1/submissions", RecordJson.write(body));
                 assertThat(response.body()).contains("\"AC\"");
-                round.api().get("/api/v1/submissions/" + ApiClient.json(response).get("id").textValue() + "/events");
+                round.api()
+                        .get("/api/v1/submissions/"
+                                + ApiClient.json(response).get("id").textValue() + "/events");
             }
             return round.request() + round.debrief();
         }

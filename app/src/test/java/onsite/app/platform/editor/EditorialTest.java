@@ -51,7 +51,9 @@ class EditorialTest {
     @Test
     void blind75HasEveryApproachInEveryLanguage() {
         ProblemList blind = ProblemList.wellKnown(TestContent.all()).getFirst();
-        List<Problem> problems = problems().filter(each -> blind.problems().contains(each.slug())).toList();
+        List<Problem> problems = problems()
+                .filter(each -> blind.problems().contains(each.slug()))
+                .toList();
 
         assertThat(problems).hasSize(75);
         assertThat(problems)

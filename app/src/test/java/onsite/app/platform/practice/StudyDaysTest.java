@@ -97,7 +97,8 @@ class StudyDaysTest {
         ExerciseReviewState card = review("2026-11-09T23:55", Rating.AGAIN, Rating.GOOD, Rating.GOOD);
         setClock(time);
 
-        assertThat(new ReviewDates(Optional.empty(), history.zone(), now).standing(card)).endsWith(words);
+        assertThat(new ReviewDates(Optional.empty(), history.zone(), now).standing(card))
+                .endsWith(words);
     }
 
     /// Daylight saving time begins on March 29, and ends on October 25.

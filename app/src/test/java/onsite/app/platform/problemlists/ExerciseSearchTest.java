@@ -122,7 +122,8 @@ class ExerciseSearchTest {
     void shortWordsExcludeNothingAndDecideTheOrder() {
         assertThat(found("the sum of a subarray xy")).contains("subarray-sum");
         assertThat(found("top k").subList(0, 2)).contains("top-k-frequent");
-        assertThat(found("dijkstra").subList(0, 3)).contains("shortest-route", "network-delay", "network-delay-time");
+        assertThat(found("dijkstra").subList(0, 4))
+                .contains("delivery-costs", "shortest-route", "network-delay", "network-delay-time");
         assertThat(found("dp")).contains("coin-change").doesNotContain("two-sum");
     }
 

@@ -77,7 +77,11 @@ class LessonContentTest {
         assertThat(catalog.paths())
                 .allSatisfy(path -> assertThat(path.problems().subList(0, 3))
                         .as(path.slug())
-                        .extracting(id -> TestContent.all().catalog().problem(id).orElseThrow().difficulty())
+                        .extracting(id -> TestContent.all()
+                                .catalog()
+                                .problem(id)
+                                .orElseThrow()
+                                .difficulty())
                         .containsOnly(Difficulty.EASY));
     }
 

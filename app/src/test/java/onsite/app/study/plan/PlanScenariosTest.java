@@ -89,7 +89,7 @@ class PlanScenariosTest {
     @Test
     void everyProblemIsPlannedIfTheHoursAllowIt(@TempDir Path folder) {
         assertThat(google(folder, 84, 180, Optional.empty()).problems()).hasSizeGreaterThanOrEqualTo(140);
-        PlanCase halfAYear = google(folder, 168, 300, Optional.empty());
+        PlanCase halfAYear = google(folder, 183, 300, Optional.empty());
         assertThat(halfAYear.problems().keySet())
                 .containsAll(EXERCISES.values().stream()
                         .filter(each -> each.id().is(ExerciseId.PROBLEM))

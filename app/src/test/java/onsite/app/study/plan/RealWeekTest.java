@@ -47,7 +47,10 @@ class RealWeekTest {
         String date = SimulatedCandidate.date(14).toString();
         candidate.api.form("/plan", Map.of("company", "meta", "level", "mid", "date", date, "hours", "0.5,3"));
 
-        assertThat(candidate.page("/plan").select("#hours, #hours-saturday, #hours-sunday").eachAttr("value"))
+        assertThat(candidate
+                        .page("/plan")
+                        .select("#hours, #hours-saturday, #hours-sunday")
+                        .eachAttr("value"))
                 .containsExactly("0.5", "3", "3");
         for (int day = 0; day < 7; day++) {
             assertThat(minutes(candidate.planned(day))).as("day %s", day).isLessThanOrEqualTo(day < 5 ? 30 : 180);
@@ -102,8 +105,10 @@ class RealWeekTest {
         assertThat(candidate.page("/problems?path=hashing").select("#path").text())
                 .contains("Solved with hints, due in 1 day", "Done once, due in 3 days");
         assertThat(candidate.planned(1))
-                .anyMatch(row -> row.name().equals("Valid Anagram") && row.note().contains("with hints"))
-                .anyMatch(row -> row.name().equals("Isomorphic Strings") && row.note().contains("after the editorial"));
+                .anyMatch(
+                        row -> row.name().equals("Valid Anagram") && row.note().contains("with hints"))
+                .anyMatch(row ->
+                        row.name().equals("Isomorphic Strings") && row.note().contains("after the editorial"));
         assertThat(candidate.planned(3)).extracting(Row::name).contains("Group Anagrams");
     }
 
@@ -115,12 +120,15 @@ class RealWeekTest {
                 .getFirst();
 
         assertThat(candidate.planned(2))
-                .anyMatch(row -> row.problem().equals(Optional.of(asked)) && row.note().endsWith("Try again"));
+                .anyMatch(row ->
+                        row.problem().equals(Optional.of(asked)) && row.note().endsWith("Try again"));
     }
 
     @Test
     void aJuniorStartsWithALessonAndEasyProblemsAndIsOnlyAskedWhatTheyHaveLearned() throws Exception {
-        candidate.api.form("/plan", Map.of("level", "junior", "date", SimulatedCandidate.date(21).toString(), "hours", "2"));
+        candidate.api.form(
+                "/plan",
+                Map.of("level", "junior", "date", SimulatedCandidate.date(21).toString(), "hours", "2"));
 
         assertThat(candidate.page("/today").select("section.next h2.title").text())
                 .isEqualTo("Lesson: Hash tables");
@@ -135,7 +143,11 @@ class RealWeekTest {
                     .isNotEmpty()
                     .allSatisfy(id -> {
                         assertThat(curriculum.patterns(id)).isSubsetOf("hashing", "two-pointers");
-                        assertThat(TestContent.all().catalog().problem(id).orElseThrow().difficulty())
+                        assertThat(TestContent.all()
+                                        .catalog()
+                                        .problem(id)
+                                        .orElseThrow()
+                                        .difficulty())
                                 .isEqualTo(Difficulty.EASY);
                     });
         }
@@ -163,9 +175,15 @@ class RealWeekTest {
 
     @Test
     void aPathAndItsLessonNameTheLessonsThatTheyBuildOnUntilThoseAreRead() throws Exception {
-        assertThat(candidate.page("/problems?path=dynamic-programming").select("#path li a").eachAttr("href"))
+        assertThat(candidate
+                        .page("/problems?path=dynamic-programming")
+                        .select("#path li a")
+                        .eachAttr("href"))
                 .containsSubsequence("/lesson/recursion", "/lesson/memoization", "/lesson/dynamic-programming");
-        assertThat(candidate.page("/lesson/dynamic-programming").select("#read-first").text())
+        assertThat(candidate
+                        .page("/lesson/dynamic-programming")
+                        .select("#read-first")
+                        .text())
                 .contains("Memoization");
 
         List.of("linked-lists", "recursion", "memoization").forEach(candidate::read);
@@ -177,7 +195,8 @@ class RealWeekTest {
     @Test
     void aDebriefLinksToTheAnswerOneLevelUp() throws Exception {
         candidate.interview("", "", 30, "mid", "1");
-        String round = candidate.api
+        String round = candidate
+                .api
                 .form("/mocks/single", Map.of("type", "behavioral", "choice", "question:convinced-somebody"))
                 .headers()
                 .firstValue("Location")
@@ -186,7 +205,10 @@ class RealWeekTest {
 
         assertThat(candidate.page(round).select(".answer-above a").eachAttr("href"))
                 .containsExactly("/stories/examples/disagreement#senior-answer");
-        assertThat(candidate.page("/stories/examples/disagreement").select("#senior-answer + blockquote").text())
+        assertThat(candidate
+                        .page("/stories/examples/disagreement")
+                        .select("#senior-answer + blockquote")
+                        .text())
                 .isNotEmpty();
     }
 

@@ -94,7 +94,8 @@ record SeededPlan(int seed, List<UpcomingInterview> interviews, Plan plan, Seque
     /// The whole plan, for a coach to read.
     String text() {
         var text = new StringBuilder("Seed %d: %s, %d minutes a day\n"
-                .formatted(seed, plan.target().level().id(), plan.target().time().usual()));
+                .formatted(
+                        seed, plan.target().level().id(), plan.target().time().usual()));
         for (UpcomingInterview each : interviews) {
             List<String> rounds = each.rounds().stream()
                     .map(round -> round.name() + " " + round.minutes())

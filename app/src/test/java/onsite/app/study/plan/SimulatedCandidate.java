@@ -150,16 +150,17 @@ final class SimulatedCandidate implements AutoCloseable {
     }
 
     private ExerciseId exercise(String address) {
-            return Feature.exercises(FeatureRegistry.ALL, TestContent.all(), store.journal())
-                    .all()
-                    .map(ExerciseInfo::id)
-                    .filter(id -> ExerciseRegistry.address(id).equals(address))
-                    .findFirst()
-                    .orElseThrow(() -> new AssertionError("no exercise at " + address));
+        return Feature.exercises(FeatureRegistry.ALL, TestContent.all(), store.journal())
+                .all()
+                .map(ExerciseInfo::id)
+                .filter(id -> ExerciseRegistry.address(id).equals(address))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError("no exercise at " + address));
     }
 
     void read(String lesson) {
-        store.journal().entries(LessonEntries.KIND)
+        store.journal()
+                .entries(LessonEntries.KIND)
                 .put("lesson:" + lesson, new JournalEntryKind.Text(LessonProgress.COUNTED), clock.instant());
     }
 
@@ -205,10 +206,10 @@ final class SimulatedCandidate implements AutoCloseable {
         for (RoundState open : new MockRoundHistory(new MockEventLog(store.journal())).open()) {
             api.form(open.address() + "/end", Map.of());
         }
-            return new MockRoundHistory(new MockEventLog(store.journal()))
-                    .all().getLast().items().stream()
-                            .map(RoundExerciseState::exercise)
-                            .toList();
+        return new MockRoundHistory(new MockEventLog(store.journal()))
+                .all().getLast().items().stream()
+                        .map(RoundExerciseState::exercise)
+                        .toList();
     }
 
     private static String typeInLoop(Row row) {
@@ -222,11 +223,11 @@ final class SimulatedCandidate implements AutoCloseable {
 
     /// The exercise that a result offers after this one.
     Optional<ExerciseId> upNextAfter(ExerciseId done) {
-            TodaysList list = TodaysList.load(context, store);
-            return new NextStepRecommender(list, list.practice(), list.planning())
-                    .steps(List.of())
-                    .after(done)
-                    .flatMap(Recommendation::exercise);
+        TodaysList list = TodaysList.load(context, store);
+        return new NextStepRecommender(list, list.practice(), list.planning())
+                .steps(List.of())
+                .after(done)
+                .flatMap(Recommendation::exercise);
     }
 
     @Override

@@ -122,7 +122,8 @@ class SimulatedMonthTest {
     /// Everyone reads a path's lesson before its first problem. A learner has also begun every path that it builds on.
     private void assertTaught(ExerciseId problem, boolean isLearning) {
         if (!isLearning) {
-            curriculum.pathOf(problem)
+            curriculum
+                    .pathOf(problem)
                     .filter(path -> Collections.disjoint(solved, path.lesson().exercises()))
                     .ifPresent(path -> assertThat(read).as("%s", problem).contains(path.slug()));
             return;

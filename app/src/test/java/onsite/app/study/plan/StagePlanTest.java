@@ -194,10 +194,25 @@ class StagePlanTest {
         Company listed = company.with(company.rounds(), Optional.of(own));
         StoredInterviewTarget stored = PlanCase.target(listed.slug(), Level.JUNIOR, 9, 120, Optional.empty());
         List<ExerciseInfo> all = list.planning().exercises().all().toList();
-        PlannableExercises catalog =
-                list.planning().selection().choose(all, stored, List.of(listed), Optional.empty(), false, list.planning().lessons(), Lessons.NONE);
+        PlannableExercises catalog = list.planning()
+                .selection()
+                .choose(
+                        all,
+                        stored,
+                        List.of(listed),
+                        Optional.empty(),
+                        false,
+                        list.planning().lessons(),
+                        Lessons.NONE);
         var target = new InterviewTarget(
-                Optional.of(listed), Level.JUNIOR, stored.date(), StudyTime.of(120), Set.of(), Set.of(), Set.of(), List.of());
+                Optional.of(listed),
+                Level.JUNIOR,
+                stored.date(),
+                StudyTime.of(120),
+                Set.of(),
+                Set.of(),
+                Set.of(),
+                List.of());
 
         var plan = (Plan) Planner.plan(
                 target, catalog, new StudyHistory(PlanCase.MONDAY, Map.of(), Map.of(), Map.of()), PlanCase.MONDAY);

@@ -91,7 +91,8 @@ public record Measurement(Measured measured, boolean counts) {
 
     /// Adds what one kind of round measures besides the verdicts.
     public Measurement withFacts(List<Fact> more) {
-        List<Fact> facts = Stream.concat(measured.facts().stream(), more.stream()).toList();
+        List<Fact> facts =
+                Stream.concat(measured.facts().stream(), more.stream()).toList();
         return new Measurement(new Measured(measured.headline(), facts, measured.ceiling(), measured.alone()), counts);
     }
 

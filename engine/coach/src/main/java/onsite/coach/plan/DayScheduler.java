@@ -119,8 +119,8 @@ final class DayScheduler {
             Rehearsals.placeLastDay(agenda);
             reviewOnTime();
         }
-        Rehearsals.placeStory(agenda);
         review(true);
+        Rehearsals.placeStory(agenda);
         practice(bringsNew);
         practiceAgain();
         cards.read();

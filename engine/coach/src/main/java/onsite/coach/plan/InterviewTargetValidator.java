@@ -21,7 +21,10 @@ public final class InterviewTargetValidator {
     }
 
     public static Optional<String> ofTime(StudyTime time) {
-        return time.week(Set.of()).boxed().flatMap(minutes -> ofTime(minutes).stream()).findFirst();
+        return time.week(Set.of())
+                .boxed()
+                .flatMap(minutes -> ofTime(minutes).stream())
+                .findFirst();
     }
 
     /// @param minutes per day

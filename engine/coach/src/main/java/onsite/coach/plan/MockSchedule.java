@@ -55,14 +55,21 @@ final class MockSchedule {
     private final boolean isLearning;
 
     MockSchedule(
-            TimeAllocation shares, StudyCalendar timeline, LoopSchedule loops, StudyHistory history, LocalDate today, boolean isLearning) {
+            TimeAllocation shares,
+            StudyCalendar timeline,
+            LoopSchedule loops,
+            StudyHistory history,
+            LocalDate today,
+            boolean isLearning) {
         this.isLearning = isLearning;
         this.shares = shares;
         this.timeline = timeline;
         this.loops = loops;
         this.history = history;
         int now = timeline.before(today).size();
-        if (!timeline.isShort() && !isLearning && shares.rounds().keySet().stream().anyMatch(this::fitsADay)) {
+        if (!timeline.isShort()
+                && !isLearning
+                && shares.rounds().keySet().stream().anyMatch(this::fitsADay)) {
             addRegularSlots();
         }
         // The days are chosen as of the plan's start, so they stay put. Only missed rounds add new ones.
@@ -164,7 +171,9 @@ final class MockSchedule {
                 .boxed()
                 .toList();
         spread(wanted, open.stream().filter(day -> !slots.contains(day)));
-        spread(wanted, open.stream()
+        spread(
+                wanted,
+                open.stream()
                         .filter(day -> Collections.frequency(slots, day) == 1)
                         .filter(day -> 4 * lacking.getMax() <= timeline.minutes(day)));
     }

@@ -36,7 +36,8 @@ final class NewProblemQueue {
             boolean beginsHalfway,
             boolean hasPlenty) {
         // The candidate's own list and the learning paths keep their order, whatever the difficulty.
-        Predicate<ExerciseInfo> comesLate = each -> !followsPaths && each.difficulty() == Difficulty.HARD && !reported.comesFirst(each);
+        Predicate<ExerciseInfo> comesLate =
+                each -> !followsPaths && each.difficulty() == Difficulty.HARD && !reported.comesFirst(each);
         problems.stream().filter(comesLate.negate()).forEach(others::add);
         problems.stream()
                 .filter(comesLate)
@@ -48,7 +49,9 @@ final class NewProblemQueue {
         this.allHard = hard.size();
         this.begin = begin;
         int percent = beginsHalfway ? 50 : 65;
-        if (timeline.isAMonthAtMost() && timeline.minutesADay() >= 120 && hard.stream().anyMatch(reported::isTop)) {
+        if (timeline.isAMonthAtMost()
+                && timeline.minutesADay() >= 120
+                && hard.stream().anyMatch(reported::isTop)) {
             percent = 33; // mock rounds leave the second half of a month too few days for them
         }
         this.hardFrom = Math.max(begin, Math.ceilDiv(timeline.size() * percent, 100));

@@ -144,9 +144,7 @@ final class NewProblemScheduler {
                 && (problem.difficulty() != Difficulty.HARD
                         || Collections.frequency(solved, Difficulty.HARD)
                                 < agenda.limits().hard())
-                && (mediums < CORE_PROBLEMS
-                        || reviews.backlog(agenda.date()) + agenda.again(problem)
-                                <= reviewMinutes);
+                && (mediums < CORE_PROBLEMS || reviews.backlog(agenda.date()) + agenda.again(problem) <= reviewMinutes);
     }
 
     /// The time that a later day has for reviews.

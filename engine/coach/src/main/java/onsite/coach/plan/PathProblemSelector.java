@@ -54,7 +54,12 @@ final class PathProblemSelector {
     private final List<Candidate> candidates = new ArrayList<>();
 
     /// @param problems those that fit the level, most frequently asked first
-    PathProblemSelector(List<Path> all, List<ExerciseInfo> problems, ReportedRanks reported, StudyHistory history, StudyCalendar timeline) {
+    PathProblemSelector(
+            List<Path> all,
+            List<ExerciseInfo> problems,
+            ReportedRanks reported,
+            StudyHistory history,
+            StudyCalendar timeline) {
         this.isAMonthAtMost = timeline.isAMonthAtMost();
         this.paths = all.stream()
                 .sorted(Comparator.comparing(path -> !path.essential()))
@@ -68,7 +73,11 @@ final class PathProblemSelector {
             }
             addSteps(index, steps);
         }
-        addOthers(left.values().stream().sorted(Comparator.comparingInt(reported::of)).toList(), reported);
+        addOthers(
+                left.values().stream()
+                        .sorted(Comparator.comparingInt(reported::of))
+                        .toList(),
+                reported);
         candidates.removeIf(each -> history.past().containsKey(each.problem().id()));
         candidates.sort(Comparator.comparing(Candidate::tier).thenComparingInt(Candidate::depth));
     }

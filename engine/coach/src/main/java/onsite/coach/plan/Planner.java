@@ -177,8 +177,7 @@ public final class Planner {
                 .sorted(Comparator.comparingInt(reported::of))
                 .toList();
         IntFunction<List<ExerciseInfo>> choose = count -> Stream.concat(
-                        listed.stream(),
-                        count > listed.size() ? select.apply(count).stream() : Stream.empty())
+                        listed.stream(), count > listed.size() ? select.apply(count).stream() : Stream.empty())
                 .distinct()
                 .limit(count)
                 .toList();
@@ -207,7 +206,7 @@ public final class Planner {
         if (catalog.followsPaths()) {
             return new PathProblemSelector(catalog.paths(), problems, reported, history, timeline)::choose;
         }
-        var selector = new ShortPlanProblemSelector(catalog, problems, typical, reported, history);
+        var selector = new ShortPlanProblemSelector(catalog, problems, typical, reported, history, timeline);
         return isBroad() ? new LongPlanProblemSelector(catalog, problems, selector, history)::choose : selector::choose;
     }
 
@@ -370,7 +369,8 @@ public final class Planner {
                 .anyMatch(round -> round.type() == RoundType.CODING)) {
             shortfalls.topics(catalog.topics(), met);
         }
-        int leftOnList = (int) catalog.list().stream().filter(id -> !met.contains(id)).count();
+        int leftOnList =
+                (int) catalog.list().stream().filter(id -> !met.contains(id)).count();
         shortfalls.list(leftOnList, catalog.followsPaths());
         return new Plan(target, today, days, DifficultyCounts.of(planned), standing, shortfalls.sentences());
     }

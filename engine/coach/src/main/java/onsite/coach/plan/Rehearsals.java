@@ -20,11 +20,13 @@ final class Rehearsals {
 
     private Rehearsals() {}
 
-    /// In the second half of a plan, retells a story every few days, the one told longest ago.
+    /// In the second half of a month's plan, retells a story every few days, the one told longest ago. Longer plans
+    /// have time to repeat stories among their reviews.
     static void placeStory(DayAgenda agenda) {
         boolean isDue = 2 * agenda.number() >= agenda.timeline().size()
                 && agenda.number() % DAYS_BETWEEN_STORIES == 0
                 && !agenda.timeline().isShort()
+                && agenda.timeline().isAMonthAtMost()
                 && agenda.owed(RoundType.BEHAVIORAL) > -agenda.whole() / 2.0
                 && agenda.shares().has(RoundType.BEHAVIORAL)
                 && agenda.sessions().noneMatch(each -> each.round() == RoundType.BEHAVIORAL);

@@ -59,7 +59,8 @@ final class ReviewQueue {
         }
 
         boolean getsReview() {
-            boolean isShaky = last.due().filter(due -> due.toEpochDay() - on < SHAKY_DAYS).isPresent();
+            boolean isShaky =
+                    last.due().filter(due -> due.toEpochDay() - on < SHAKY_DAYS).isPresent();
             return coding && (last.helped() || isShaky || times() < (TimeEstimates.isEasy(exercise) ? 2 : 3));
         }
 
@@ -117,7 +118,8 @@ final class ReviewQueue {
     }
 
     private Done add(ExerciseInfo exercise, int place, Past last) {
-        var each = new Done(exercise, place, TimeEstimates.isCoding(exercise), last.on().toEpochDay(), last);
+        var each = new Done(
+                exercise, place, TimeEstimates.isCoding(exercise), last.on().toEpochDay(), last);
         if (last.failed()) {
             insert(failed, each, BY_PLACE);
         } else {
@@ -146,10 +148,8 @@ final class ReviewQueue {
     /// @param triedBy those without a due date were last tried on this day or earlier
     List<ExerciseInfo> failed(LocalDate triedBy, LocalDate date) {
         List<Done> ready = failed.stream()
-                .filter(each -> each.last()
-                        .due()
-                        .map(due -> !due.isAfter(date))
-                        .orElse(each.on() <= triedBy.toEpochDay()))
+                .filter(each ->
+                        each.last().due().map(due -> !due.isAfter(date)).orElse(each.on() <= triedBy.toEpochDay()))
                 .toList();
         return Stream.concat(
                         ready.stream().filter(each -> !each.last().imported()),

@@ -46,7 +46,7 @@ final class ShortPlanProblemSelector {
     /// With time for fewer problems than this, the most reported ones come before the core topics.
     private static final int FEW = 18;
 
-    /// With time for fewer problems than this, every topic gets one before any gets a second.
+    /// In a month with time for fewer problems than this, every topic gets one before any gets a second.
     private static final int TIGHT = 36;
 
     /// It builds on graphs and heaps, so it introduces neither.
@@ -63,6 +63,7 @@ final class ShortPlanProblemSelector {
     private static final double KNOWN = 10;
 
     private final PlannableExercises catalog;
+    private final boolean isAMonthAtMost;
     private final Favorites typical;
     private final ReportedRanks reported;
     private final Map<String, Double> mastery;
@@ -89,7 +90,9 @@ final class ShortPlanProblemSelector {
             List<ExerciseInfo> problems,
             Favorites typical,
             ReportedRanks reported,
-            StudyHistory history) {
+            StudyHistory history,
+            StudyCalendar timeline) {
+        this.isAMonthAtMost = timeline.isAMonthAtMost();
         this.reported = reported;
         this.catalog = catalog;
         this.typical = typical;
@@ -182,7 +185,7 @@ final class ShortPlanProblemSelector {
         return first;
     }
 
-    /// Each topic gets one problem that isn't easy, and at most one easy one before it. Missed days then cost second
+    /// Each topic gets one medium problem, and at most one easy one before it. Missed days then cost second
     /// problems, and not whole topics.
     private Set<ExerciseId> tightFirstPass(Collection<ExerciseInfo> chosen) {
         Set<Integer> opened = solved.stream().map(catalog::place).collect(Collectors.toSet());
@@ -192,7 +195,8 @@ final class ShortPlanProblemSelector {
                 .collect(Collectors.toSet());
         Set<ExerciseId> first = new HashSet<>();
         for (ExerciseInfo each : chosen) {
-            if ((TimeEstimates.isEasy(each) ? opened : covered).add(catalog.place(each))) {
+            Set<Integer> places = TimeEstimates.isEasy(each) ? opened : covered;
+            if (each.difficulty() == Difficulty.HARD || places.add(catalog.place(each))) {
                 first.add(each.id());
             }
         }
@@ -201,8 +205,8 @@ final class ShortPlanProblemSelector {
 
     private List<ExerciseInfo> ordered(Map<ExerciseId, ExerciseInfo> chosen) {
         int total = solved.size() + chosen.size();
-        Set<ExerciseId> first =
-                total >= FEW && total < TIGHT ? tightFirstPass(chosen.values()) : firstPass(chosen.values());
+        boolean isTight = isAMonthAtMost && total >= FEW && total < TIGHT;
+        Set<ExerciseId> first = isTight ? tightFirstPass(chosen.values()) : firstPass(chosen.values());
         return catalog.exercises().stream()
                 .filter(each -> chosen.containsKey(each.id()))
                 .sorted(Comparator.comparing((ExerciseInfo each) -> isOf(each, "hard") && !isNamed(each))

@@ -54,7 +54,9 @@ public record StudyTime(int usual, Map<DayOfWeek, Integer> byDay, Map<LocalDate,
 
     /// The minutes of each day of the week that isn't off, from Monday on.
     public IntStream week(Set<DayOfWeek> daysOff) {
-        return Stream.of(DayOfWeek.values()).filter(day -> !daysOff.contains(day)).mapToInt(this::on);
+        return Stream.of(DayOfWeek.values())
+                .filter(day -> !daysOff.contains(day))
+                .mapToInt(this::on);
     }
 
     /// Such as `1 hour, or 3 hours on weekends`.

@@ -111,7 +111,9 @@ final class ChurnCounter {
         var rest = new ArrayList<>(old.statements());
         cancel(rest, new ArrayList<>(now.statements()), this::hasSameShape);
         int shared = old.statements().size() - rest.size();
-        return 2.0 * shared / Math.max(1, old.statements().size() + now.statements().size());
+        return 2.0
+                * shared
+                / Math.max(1, old.statements().size() + now.statements().size());
     }
 
     private Change compare(Function old, Function now) {

@@ -33,7 +33,8 @@ final class Lexer {
     static List<String> tokens(Language language, String source) {
         return switch (language) {
             case JAVA -> withoutDecoration(find(JAVA, source));
-            case PYTHON -> find(PYTHON, source).stream().map(Lexer::doubleQuoted).toList();
+            case PYTHON ->
+                find(PYTHON, source).stream().map(Lexer::doubleQuoted).toList();
             case GO -> find(GO, source);
             default -> throw language.notCore();
         };

@@ -161,7 +161,8 @@ final class SourceCode {
         if (at(header, name).equals(owner)) {
             return declared(file, owner, owner, true);
         }
-        boolean hasType = Lexer.isWord(at(header, name - 1)) || at(header, name - 1).equals("]");
+        boolean hasType =
+                Lexer.isWord(at(header, name - 1)) || at(header, name - 1).equals("]");
         return hasType ? declared(file, owner, header.get(name), false) : Optional.empty();
     }
 

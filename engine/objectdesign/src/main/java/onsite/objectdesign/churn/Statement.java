@@ -14,15 +14,63 @@ record Statement(List<String> tokens) {
     private static final Set<String> DECISIONS =
             Set.of("if", "for", "while", "switch", "case", "catch", "except", "?", "filter");
     private static final Set<String> OPERATORS = Set.of(
-            "+", "-", "*", "/", "%", "++", "--", "+=", "-=", "*=", "/=", "%=", "==", "!=", "<", ">", "<=", ">=", "&&",
-            "||", "and", "or", "is", "instanceof");
+            "+",
+            "-",
+            "*",
+            "/",
+            "%",
+            "++",
+            "--",
+            "+=",
+            "-=",
+            "*=",
+            "/=",
+            "%=",
+            "==",
+            "!=",
+            "<",
+            ">",
+            "<=",
+            ">=",
+            "&&",
+            "||",
+            "and",
+            "or",
+            "is",
+            "instanceof");
     private static final Set<String> EXITS = Set.of("return", "yield", "break", "continue");
 
     /// The words that aren't names.
     private static final Set<String> KEYWORDS = Set.of(
-            "if", "else", "for", "while", "switch", "case", "default", "catch", "except", "return", "yield", "break",
-            "continue", "throw", "raise", "del", "and", "or", "not", "in", "is", "instanceof", "true", "false", "null",
-            "True", "False", "None", "nil");
+            "if",
+            "else",
+            "for",
+            "while",
+            "switch",
+            "case",
+            "default",
+            "catch",
+            "except",
+            "return",
+            "yield",
+            "break",
+            "continue",
+            "throw",
+            "raise",
+            "del",
+            "and",
+            "or",
+            "not",
+            "in",
+            "is",
+            "instanceof",
+            "true",
+            "false",
+            "null",
+            "True",
+            "False",
+            "None",
+            "nil");
 
     /// Methods such as `Optional.of`, which only wrap a value.
     private static final Set<String> WRAPPERS = Set.of("of", "ofNullable", "empty");

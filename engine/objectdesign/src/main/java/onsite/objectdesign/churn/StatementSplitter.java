@@ -17,8 +17,8 @@ final class StatementSplitter {
     private static final Set<String> GO_HEADERS = Set.of("if", "for", "switch", "select");
     private static final Set<String> GO_LINE_ENDS = Set.of(")", "]", "}", "++", "--");
     private static final Set<String> LABELS = Set.of("case", "default");
-    private static final Set<String> PYTHON_HEADERS = Set.of(
-            "if", "else", "for", "while", "match", "case", "try", "except", "finally", "with", "def", "class");
+    private static final Set<String> PYTHON_HEADERS =
+            Set.of("if", "else", "for", "while", "match", "case", "try", "except", "finally", "with", "def", "class");
 
     /// @param depth larger than that of every header around it
     /// @param opensBlock whether it's the header of a block
