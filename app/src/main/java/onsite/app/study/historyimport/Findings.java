@@ -93,7 +93,7 @@ final class Findings {
         boolean hasColumns = header.equals(columns);
         for (Csv.Row row : rows) {
             List<String> cells = IntStream.range(0, header.size())
-                    .mapToObj(i -> ProblemTableReader.cell(row, i))
+                    .mapToObj(i -> ProblemTable.cell(row, i))
                     .toList();
             boolean fits =
                     hasColumns && row.cells().stream().skip(header.size()).allMatch(String::isEmpty);

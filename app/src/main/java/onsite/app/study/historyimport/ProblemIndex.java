@@ -208,7 +208,7 @@ final class ProblemIndex {
         return listed(typed)
                 .or(() -> named(typed).map(problem -> bySlug.get(problem.slug())))
                 .map(entry -> ProblemName.of(entry.number(), entry.titles().getFirst()))
-                .or(() -> Optional.of(name).filter(_ -> name.number() > 0));
+                .or(() -> name.number() > 0 ? Optional.of(name) : Optional.empty());
     }
 
     /// How to name one of our problems in a correction.

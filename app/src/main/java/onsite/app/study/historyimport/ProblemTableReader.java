@@ -23,11 +23,6 @@ import onsite.exercise.text.HumanFormat;
 
 /// Reads a spreadsheet or a Markdown table with a problem in each row.
 final class ProblemTableReader {
-    private static final int COLUMNS_MAX = 100;
-    private static final int HEADER_ROWS = 30;
-    private static final int SAMPLE_ROWS = 100;
-    private static final Pattern NO_ENTRY = Pattern.compile("(?is)#+ .*|(total|sum|count)\\b[^a-z]*");
-
     private static final Pattern NAMES_PROBLEMS = Pattern.compile("(?i)problem|question|leet ?code|\\blc\\b|frontend");
 
     private static final List<Choice> COLUMNS = Stream.of(HistoryColumn.values())
@@ -37,15 +32,11 @@ final class ProblemTableReader {
     private final ProblemIndex index;
     private final EntryParser parser;
     private final BoardReader board;
-    private final List<Row> above;
+    private final ProblemTable table;
     private final List<String> header;
-    private final Optional<Row> guessedHeader;
     private final List<Row> rows;
 
-    /// The rows that aren't headings or totals.
-    private final List<Row> entries;
-
-    private final List<HistoryColumn> evident = new ArrayList<>();
+    private final List<HistoryColumn> evident;
     private final boolean hasTabs;
 
     /// Whether the numbers beside the titles count the rows, so that a row without a title is empty.
@@ -57,213 +48,20 @@ final class ProblemTableReader {
     ProblemTableReader(ProblemIndex index, String text) {
         this.index = index;
         this.parser = new EntryParser(index);
-        List<Row> all = TableReader.rows(text, ProblemTableReader::headerIndex);
+        List<Row> all = TableReader.rows(text, ProblemTable::headerIndex);
         board = new BoardReader(parser, all);
-        int known = headerIndex(all);
-        boolean isGuessed = known < 0 && startsWithUnknownHeader(all);
-        int head = isGuessed ? 0 : known;
-        guessedHeader = isGuessed ? Optional.of(all.getFirst()) : Optional.empty();
-        above = all.subList(0, Math.max(head, 0));
-        header = head < 0 ? List.of() : all.get(head).cells();
-        rows = all.subList(head + 1, all.size());
-        entries = rows.stream().filter(row -> !isHeading(row)).toList();
+        table = new ProblemTable(index, parser, all);
+        header = table.header();
+        rows = table.rows();
+        evident = ColumnGuesser.guess(table);
         hasTabs = text.contains("\t");
         frequencyColumn =
                 header.stream().map(RowDetails::namesFrequency).toList().indexOf(true);
-        int width = Math.min(COLUMNS_MAX, head < 0 ? TableReader.mostCells(rows) : header.size());
-        for (int i = 0; i < width; i++) {
-            evident.add(column(i));
-        }
-        int firstDate = evident.indexOf(HistoryColumn.DATE);
-        if (head >= 0
-                && firstDate < evident.lastIndexOf(HistoryColumn.DATE)
-                && header.get(firstDate).matches("(?i)first.*")) {
-            evident.set(firstDate, HistoryColumn.IGNORE);
-        }
-        ignorePositions();
-        findTitles();
         int numbers = evident.indexOf(HistoryColumn.NUMBER);
         hasOnlyPositions = numbers >= 0
                 && hasVagueNumbers(numbers)
                 && (evident.contains(HistoryColumn.TITLE) || evident.contains(HistoryColumn.LINK))
-                && countsRows(cells(numbers));
-    }
-
-    private HistoryColumn column(int position) {
-        ColumnMarks marks = marks(position);
-        if (marks.speakOfSolving()) {
-            return HistoryColumn.STATUS;
-        }
-        HistoryColumn column = HistoryColumn.of(marks.header(), marks.cells());
-        if (column == HistoryColumn.IGNORE && guessedHeader.isPresent() && !marks.areKnownMarks()) {
-            HistoryColumn byCells = HistoryColumn.of("", marks.cells());
-            boolean isEvident = byCells == HistoryColumn.DIFFICULTY
-                    || byCells == HistoryColumn.DATE
-                    || (byCells == HistoryColumn.NUMBER && position == 0);
-            return isEvident ? byCells : column;
-        }
-        if (column == HistoryColumn.NUMBER
-                && 2 * Set.copyOf(marks.cells()).size() + 6 < marks.cells().size()
-                && marks.cells().stream().allMatch(cell -> cell.length() == 1)) {
-            return HistoryColumn.IGNORE; // a rating
-        }
-        boolean areOnesAndZeros = column == HistoryColumn.NUMBER
-                && entries.size() > 1
-                && marks.cells().stream().allMatch(ListWords::isMark);
-        return areOnesAndZeros && header.isEmpty() ? HistoryColumn.IGNORE : column;
-    }
-
-    private ColumnMarks marks(int position) {
-        List<String> cells = entries.stream()
-                .map(row -> cell(row, position))
-                .filter(cell -> !cell.isEmpty())
-                .toList();
-        return new ColumnMarks(
-                index, header.isEmpty() ? "" : header.get(position), cells, cells.size() < entries.size());
-    }
-
-    private boolean isHeading(Row row) {
-        String text = text(row);
-        return row.cells().equals(header)
-                || NO_ENTRY.matcher(text).matches()
-                || (isAlone(row)
-                        && !hasLink(text)
-                        && (ListWords.isStatus(text) || parser.parse(text).isEmpty()));
-    }
-
-    private static boolean hasLink(String text) {
-        return HistoryColumn.LINK.holds(text);
-    }
-
-    static String text(Row row) {
-        return String.join(" ", row.cells()).strip();
-    }
-
-    static boolean isAlone(Row row) {
-        return row.cells().stream().filter(cell -> !cell.isEmpty()).count() == 1;
-    }
-
-    /// Whether the first row is a header in words that Onsite doesn't know: it names no problem, most rows below it do,
-    /// and none of its cells looks like a value.
-    private boolean startsWithUnknownHeader(List<Row> all) {
-        if (all.size() < 2 || isAlone(all.getFirst())) {
-            return false;
-        }
-        List<String> first = all.getFirst().cells();
-        List<Row> below = all.subList(1, Math.min(all.size(), SAMPLE_ROWS));
-        boolean hasValue = first.stream()
-                .filter(cell -> !cell.isEmpty())
-                .anyMatch(cell -> cell.matches("\\d.*")
-                        || Stream.of(HistoryColumn.DATE, HistoryColumn.DIFFICULTY)
-                                .anyMatch(column -> column.holds(cell))
-                        || (ListWords.isMark(cell) && !isNameOfMarks(cell, below))
-                        || below.stream().anyMatch(row -> row.cells().contains(cell)));
-        if (hasValue || first.size() > COLUMNS_MAX || first.stream().anyMatch(parser::namesProblem)) {
-            return false;
-        }
-        long problems = below.stream()
-                .filter(row -> row.cells().size() == first.size())
-                .filter(row -> HistoryColumn.NUMBER.holds(cell(row, 0))
-                        || row.cells().stream().anyMatch(parser::namesProblem))
-                .count();
-        return 2 * problems >= below.size();
-    }
-
-    /// `Done` is a header above check marks, and a value above `To do`.
-    private static boolean isNameOfMarks(String cell, List<Row> below) {
-        return HistoryColumn.STATUS.isNamed(cell)
-                && below.stream().flatMap(row -> row.cells().stream()).noneMatch(ListWords::speaksOfSolving);
-    }
-
-    /// Of two columns of numbers, one that counts the rows isn't LeetCode's.
-    private void ignorePositions() {
-        for (int i = 0; i < evident.size(); i++) {
-            if (evident.get(i) == HistoryColumn.NUMBER
-                    && Collections.frequency(evident, HistoryColumn.NUMBER) > 1
-                    && rows.size() > 1
-                    && countsRows(cells(i))) {
-                evident.set(i, HistoryColumn.IGNORE);
-            }
-        }
-    }
-
-    private static boolean countsRows(List<String> cells) {
-        List<Integer> numbers = cells.stream()
-                .filter(HistoryColumn.NUMBER::holds)
-                .map(cell -> ProblemName.parse(cell).number())
-                .toList();
-        long steps = IntStream.range(1, numbers.size())
-                .filter(i -> numbers.get(i) - numbers.get(i - 1) == 1)
-                .count();
-        return 2 * steps >= numbers.size();
-    }
-
-    /// The titles are in the column that has the most of ours, if that's under an unknown header or after a topic.
-    /// A column of related problems doesn't replace one whose header says that it has the titles.
-    private void findTitles() {
-        if (!header.isEmpty() && evident.contains(HistoryColumn.TITLE)) {
-            return;
-        }
-        int links = evident.indexOf(HistoryColumn.LINK);
-        if (links >= 0
-                && !header.isEmpty()
-                && HistoryColumn.TITLE.isNamed(header.get(links))
-                && !cells(links).stream().allMatch(ProblemTableReader::hasLink)) {
-            evident.set(links, HistoryColumn.TITLE); // some of its titles have a link
-            return;
-        }
-        int best = -1;
-        int numbers = evident.indexOf(HistoryColumn.NUMBER);
-        long most = guessedHeader.isPresent() || (numbers >= 0 && countsRows(cells(numbers))) ? 0 : 1;
-        for (int i = 0; i < evident.size(); i++) {
-            boolean isText = evident.get(i) == HistoryColumn.TITLE || evident.get(i) == HistoryColumn.IGNORE;
-            long titles = isText ? knownTitles(i) : 0;
-            if (titles > most) {
-                best = i;
-                most = titles;
-            }
-        }
-        int first = evident.indexOf(HistoryColumn.TITLE);
-        if (best >= 0 && (first < 0 || most > 2 * knownTitles(first))) {
-            evident.replaceAll(column -> column == HistoryColumn.TITLE ? HistoryColumn.IGNORE : column);
-            evident.set(best, HistoryColumn.TITLE);
-        }
-    }
-
-    private long knownTitles(int column) {
-        return cells(column).stream()
-                .limit(SAMPLE_ROWS)
-                .flatMap(cell -> parser.parse(cell).stream())
-                .flatMap(named -> index.listed(named.name().title()).stream())
-                .map(ProblemIndex.Entry::number)
-                .distinct()
-                .count();
-    }
-
-    private static int headerIndex(List<Row> rows) {
-        return IntStream.range(0, Math.min(rows.size(), HEADER_ROWS))
-                .filter(i -> isHeader(rows.get(i).cells()))
-                .findFirst()
-                .orElse(-1);
-    }
-
-    private static boolean isHeader(List<String> cells) {
-        return cells.stream().filter(cell -> !cell.isEmpty()).count() > 1
-                && Stream.of(HistoryColumn.values())
-                        .filter(HistoryColumn::namesProblem)
-                        .anyMatch(column ->
-                                cells.stream().anyMatch(cell -> column.isNamed(cell) && !ListWords.isStatus(cell)));
-    }
-
-    private List<String> cells(int column) {
-        return rows.stream()
-                .map(row -> cell(row, column))
-                .filter(cell -> !cell.isEmpty())
-                .toList();
-    }
-
-    static String cell(Row row, int column) {
-        return column >= 0 && column < row.cells().size() ? row.cells().get(column) : "";
+                && ColumnGuesser.countsRows(table.cells(numbers));
     }
 
     /// Reads the same cells as a column of problems for each state.
@@ -290,7 +88,7 @@ final class ProblemTableReader {
 
     private boolean hasKnownMarks() {
         return IntStream.range(0, evident.size())
-                .anyMatch(i -> evident.get(i) == HistoryColumn.IGNORE && marks(i).areKnownMarks());
+                .anyMatch(i -> evident.get(i) == HistoryColumn.IGNORE && table.marks(i).areKnownMarks());
     }
 
     /// Whether it says how often a company asks each problem.
@@ -300,7 +98,7 @@ final class ProblemTableReader {
 
     boolean listsApplications() {
         List<List<String>> columns =
-                IntStream.range(0, evident.size()).mapToObj(this::cells).toList();
+                IntStream.range(0, evident.size()).mapToObj(table::cells).toList();
         JobApplicationSigns signs = JobApplicationSigns.of(header, columns);
         return isWide() && signs.suffice(false) && signs.suffice(hasProblems());
     }
@@ -308,9 +106,9 @@ final class ProblemTableReader {
     private boolean hasProblems() {
         int titles = evident.indexOf(HistoryColumn.TITLE);
         return header.stream().anyMatch(NAMES_PROBLEMS.asPredicate())
-                || HistoryColumn.DIFFICULTY.holdsMost(cells(evident.indexOf(HistoryColumn.DIFFICULTY)))
-                || rows.stream().anyMatch(row -> hasLink(text(row)))
-                || (titles >= 0 && knownTitles(titles) > 0);
+                || HistoryColumn.DIFFICULTY.holdsMost(table.cells(evident.indexOf(HistoryColumn.DIFFICULTY)))
+                || rows.stream().anyMatch(row -> ProblemTable.hasLink(ProblemTable.text(row)))
+                || (titles >= 0 && table.knownTitles(titles) > 0);
     }
 
     /// Whether it has nothing that could be the back of a card, or a header that no deck would have.
@@ -321,19 +119,19 @@ final class ProblemTableReader {
     }
 
     void read(ImportAnswers answers, Findings findings) {
-        if (TableReader.mostCells(rows) > COLUMNS_MAX) {
+        if (TableReader.mostCells(rows) > ProblemTable.COLUMNS_MAX) {
             throw new BadInputException("This table has more than 100 columns, the limit for a history.");
         }
-        List<Row> all = Stream.concat(above.stream(), rows.stream()).toList();
+        List<Row> all = Stream.concat(table.above().stream(), rows.stream()).toList();
         findings.keep(IntStream.range(0, evident.size()).mapToObj(this::heading).toList(), all);
         if (listsApplications()) {
-            rows.forEach(row -> findings.skipLine(row.line(), text(row), "it looks like a job application"));
+            rows.forEach(row -> findings.skipLine(row.line(), ProblemTable.text(row), "it looks like a job application"));
             return;
         }
-        for (Row row : above) {
+        for (Row row : table.above()) {
             skipUnlessHeading(row, "it's above the header", findings);
         }
-        guessedHeader.ifPresent(row -> findings.skipLine(row.line(), text(row), "it looks like a header"));
+        table.guessedHeader().ifPresent(row -> findings.skipLine(row.line(), ProblemTable.text(row), "it looks like a header"));
         List<HistoryColumn> columns = new ArrayList<>();
         for (int i = 0; i < evident.size(); i++) {
             askColumn(i, answers, findings.wantsUnsolved()).ifPresent(columns::add);
@@ -341,16 +139,15 @@ final class ProblemTableReader {
         if (columns.size() == evident.size()) {
             Function<Row, Optional<Boolean>> isSolved = findings.wantsUnsolved()
                     ? _ -> Optional.of(true)
-                    : new RowStatuses(index, columns, all, entries, new StatusQuestions(answers))::isSolved;
+                    : new RowStatuses(index, columns, all, table.entries(), new StatusQuestions(answers))::isSolved;
             rows.forEach(row -> readRow(row, columns, isSolved, findings));
         }
     }
 
     /// A list of problems to do doesn't report headings, or rows that have only details.
     private void skipUnlessHeading(Row row, String cause, Findings findings) {
-        String text = text(row);
-        boolean isHeading = row.cells().equals(header)
-                || NO_ENTRY.matcher(text).matches()
+        String text = ProblemTable.text(row);
+        boolean isHeading = table.isHeaderOrTotal(row)
                 || parser.parse(String.join(" · ", row.cells())).isEmpty();
         if (!isHeading || !findings.wantsUnsolved()) {
             findings.skipLine(row.line(), text, cause);
@@ -368,7 +165,7 @@ final class ProblemTableReader {
     /// A list of problems to do ignores an unclear column, unless the user says what it holds.
     private Optional<HistoryColumn> askColumn(int position, ImportAnswers answers, boolean wantsUnsolved) {
         SideBySide.Column column = heading(position);
-        List<String> cells = cells(position);
+        List<String> cells = table.cells(position);
         boolean isUnclear = !wantsUnsolved && (mayBeStatus(position) || mayCountRows(position));
         HistoryColumn likely = mayCountRows(position) ? HistoryColumn.IGNORE : used(position);
         String example = cells.isEmpty() ? "" : " (e.g. " + TextLayout.cut(cells.getFirst(), 24) + ")";
@@ -391,26 +188,26 @@ final class ProblemTableReader {
     private boolean mayBeStatus(int position) {
         boolean isUnused = switch (used(position)) {
             case IGNORE -> true;
-            case DIFFICULTY -> !HistoryColumn.DIFFICULTY.holdsMost(cells(position));
+            case DIFFICULTY -> !HistoryColumn.DIFFICULTY.holdsMost(table.cells(position));
             case TITLE -> mayBeMarksInsteadOfTitles(position);
             case NUMBER, LINK, DATE, STATUS -> false;
         };
-        return isUnused && !namesUnsolved() && marks(position).mayBeStatus();
+        return isUnused && !namesUnsolved() && table.marks(position).mayBeStatus();
     }
 
     /// Without a header, any text passes for titles, but those don't repeat, and a link doesn't need one.
     private boolean mayBeMarksInsteadOfTitles(int position) {
-        ColumnMarks marks = marks(position);
+        ColumnMarks marks = table.marks(position);
         return marks.header().isEmpty()
-                && knownTitles(position) == 0
+                && table.knownTitles(position) == 0
                 && (evident.contains(HistoryColumn.LINK)
-                        || Set.copyOf(marks.cells()).size() < entries.size());
+                        || Set.copyOf(marks.cells()).size() < table.entries().size());
     }
 
     private boolean namesUnsolved() {
         return IntStream.range(0, evident.size())
                 .filter(i -> evident.get(i) == HistoryColumn.STATUS)
-                .mapToObj(this::marks)
+                .mapToObj(table::marks)
                 .anyMatch(marks -> marks.hasBlanks() || marks.cells().stream().anyMatch(ListWords::isNo));
     }
 
@@ -421,7 +218,7 @@ final class ProblemTableReader {
                 || evident.contains(HistoryColumn.LINK)) {
             return false;
         }
-        return countsRows(cells(position)) || evident.contains(HistoryColumn.IGNORE);
+        return ColumnGuesser.countsRows(table.cells(position)) || evident.contains(HistoryColumn.IGNORE);
     }
 
     private boolean hasVagueNumbers(int position) {
@@ -432,16 +229,15 @@ final class ProblemTableReader {
 
     private void readRow(
             Row row, List<HistoryColumn> columns, Function<Row, Optional<Boolean>> status, Findings findings) {
-        Function<HistoryColumn, String> value = column -> cell(row, columns.indexOf(column));
-        String text = text(row);
+        Function<HistoryColumn, String> value = column -> ProblemTable.cell(row, columns.indexOf(column));
+        String text = ProblemTable.text(row);
         List<Mention> mentions = mentions(row, value, date(row, columns));
         if (row.open()) {
             findings.skipLine(row.line(), text, "its quote never closes, so the lines below it are left out, too");
         } else if (mentions.isEmpty()
                 || (hasOnlyPositions && mentions.getFirst().name().title().isEmpty())
                 || ListWords.speaksOfSolving(text)
-                || row.cells().equals(header)
-                || NO_ENTRY.matcher(text).matches()) {
+                || table.isHeaderOrTotal(row)) {
             skipUnlessHeading(row, "it names no problem", findings);
         } else if (!header.isEmpty() && row.cells().stream().skip(header.size()).anyMatch(cell -> !cell.isEmpty())) {
             findings.skipLine(row.line(), text, "it has more cells than the header");
@@ -467,7 +263,7 @@ final class ProblemTableReader {
                 HistoryColumn.NUMBER.holds(number) ? ProblemName.parse(number).number() : 0,
                 title,
                 ListWords.difficulty(value.apply(HistoryColumn.DIFFICULTY)),
-                RowDetails.frequency(cell(row, frequencyColumn)));
+                RowDetails.frequency(ProblemTable.cell(row, frequencyColumn)));
     }
 
     private static String number(Function<HistoryColumn, String> value) {
@@ -475,14 +271,14 @@ final class ProblemTableReader {
     }
 
     static String date(Row row, List<HistoryColumn> columns) {
-        return cell(row, columns.indexOf(HistoryColumn.DATE)).replaceFirst("(?i)^([-–—]|n/?a|null)$", "");
+        return ProblemTable.cell(row, columns.indexOf(HistoryColumn.DATE)).replaceFirst("(?i)^([-–—]|n/?a|null)$", "");
     }
 
     private List<Mention> mentions(Row row, Function<HistoryColumn, String> value, String date) {
         String title = value.apply(HistoryColumn.TITLE);
         String number = number(value);
         String difficulty = value.apply(HistoryColumn.DIFFICULTY);
-        String linked = hasLink(value.apply(HistoryColumn.LINK)) ? value.apply(HistoryColumn.LINK) : title;
+        String linked = ProblemTable.hasLink(value.apply(HistoryColumn.LINK)) ? value.apply(HistoryColumn.LINK) : title;
         List<Mention> links = Mention.links(row.line(), difficulty + " " + linked, date);
         if (!links.isEmpty()) {
             return links.stream().distinct().toList();
@@ -495,7 +291,7 @@ final class ProblemTableReader {
                     new Named(ProblemName.of(ProblemName.parse(number).number(), text), false));
         }
         // Text that's alone in its row may be a heading.
-        Mention.Origin origin = isAlone(row) ? Mention.Origin.USER : Mention.Origin.TABLE;
+        Mention.Origin origin = ProblemTable.isAlone(row) ? Mention.Origin.USER : Mention.Origin.TABLE;
         return named.map(found -> found.at(row.line(), origin, date, difficulty)).stream()
                 .toList();
     }

@@ -1,7 +1,7 @@
 package onsite.app.study.historyimport;
 
-import static onsite.app.study.historyimport.ProblemTableReader.cell;
-import static onsite.app.study.historyimport.ProblemTableReader.text;
+import static onsite.app.study.historyimport.ProblemTable.cell;
+import static onsite.app.study.historyimport.ProblemTable.text;
 
 import java.util.List;
 import java.util.Map;
@@ -53,7 +53,7 @@ final class RowStatuses {
                 .map(title -> marks.of(title).mark())
                 .filter(mark -> !mark.isEmpty())
                 .collect(Collectors.toSet());
-        rows.stream().filter(ProblemTableReader::isAlone).forEach(this::noteSection);
+        rows.stream().filter(ProblemTable::isAlone).forEach(this::noteSection);
     }
 
     private static Stream<String> filled(List<Row> rows, int column) {

@@ -11,7 +11,10 @@
   <header>
     <p class="trail">@if(inGroup)<a href="/account">Your account</a>@else<a href="/setup">Setup</a>@endif</p>
     <h1>Import your data</h1>
-    <p class="lead">Drop or paste anything: a tracker, a list of problems, cards, job applications, a drawing, your résumé, a question or an export. You'll see how Onsite reads it before it changes anything.</p>
+    <p class="lead">
+      Drop or paste anything: a tracker, a list of problems, cards, job applications, a drawing, your résumé, a question or an export.
+      You'll see how Onsite reads it before it changes anything.
+    </p>
   </header>
   <form id="importing" class="stack">
     <div class="field">
@@ -19,7 +22,10 @@
       <input type="file" id="file" aria-describedby="limits"
         data-bytes-max="${view.limit().bytes()}" data-too-large="${view.limit().refusal("This file")}"
         data-package-bytes-max="${AnkiImport.PACKAGE.bytes()}" data-package-too-large="${AnkiImport.PACKAGE.refusal("This file")}">
-      <p class="hint-line" id="limits">Text, CSV, PDF, DOCX, draw.io, Excalidraw or Mermaid, or an XLSX file of ${Spreadsheets.LIMITS}. From Onsite, up to ${view.limit().words()}. From Anki, ${AnkiImport.LIMITS}.</p>
+      <p class="hint-line" id="limits">
+        Text, CSV, PDF, DOCX, draw.io, Excalidraw or Mermaid, or an XLSX file of ${Spreadsheets.LIMITS}.
+        From Onsite, up to ${view.limit().words()}. From Anki, ${AnkiImport.LIMITS}.
+      </p>
       @if(inGroup)<p class="hint-line">On your own computer, <code>./onsite export onsite.json</code> turns your data folder into such a file.</p>@endif
     </div>
     <div class="field">
