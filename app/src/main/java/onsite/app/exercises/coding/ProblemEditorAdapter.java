@@ -103,12 +103,6 @@ final class ProblemEditorAdapter implements EditorAdapter<Problem> {
         return List.of(new EditorView.Tab("input", "Your input", part(request, "input"), false));
     }
 
-    /// False, because the editor offers to start over instead.
-    @Override
-    public boolean restartsWhenDue() {
-        return false;
-    }
-
     @Override
     public String revealPath() {
         return "editorial";

@@ -6,10 +6,12 @@ import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import onsite.app.platform.cards.CustomCardDeck;
 import onsite.app.platform.schedule.StoredInterviewTarget;
 import onsite.catalog.Decks;
@@ -42,6 +44,9 @@ public record DueCardQueue(
     public static final int NEW_A_DAY = 10;
 
     public static final int SECONDS_PER_CARD = 40;
+
+    /// A problem also lists the topics of its other solutions, so one doesn't show that a learner has met a topic.
+    private static final int SOLVED_BY_LEARNERS = 3;
 
     public DueCardQueue {
         due = List.copyOf(due);
@@ -94,9 +99,12 @@ public record DueCardQueue(
                 practice.exercises().all(ExerciseId.PROBLEM).toList();
         problems.forEach(problem -> ahead.addAll(problem.topics()));
         PracticeSnapshot remembered = practice.now();
-        problems.stream()
+        int enough = planned.get().followsPaths() ? SOLVED_BY_LEARNERS : 1;
+        Map<String, Long> solved = problems.stream()
                 .filter(problem -> remembered.isDone(problem.id()))
-                .forEach(problem -> problem.topics().forEach(ahead::remove));
+                .flatMap(problem -> problem.topics().stream())
+                .collect(Collectors.groupingBy(topic -> topic, Collectors.counting()));
+        ahead.removeIf(topic -> solved.getOrDefault(topic, 0L) >= enough);
         Function<ExerciseId, Optional<ExerciseInfo>> finder =
                 practice.exercises().finder();
         boolean isOnlyCoding =

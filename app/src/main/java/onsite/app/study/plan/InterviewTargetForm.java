@@ -16,12 +16,14 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import onsite.app.platform.html.Form;
 import onsite.app.platform.problemlists.ProblemList;
 import onsite.app.platform.schedule.StoredInterviewTarget;
 import onsite.app.platform.web.FormParams;
 import onsite.coach.plan.InterviewTargetValidator;
+import onsite.coach.plan.StudyTime;
 import onsite.exercise.Language;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.Company;
@@ -46,17 +48,33 @@ public record InterviewTargetForm(StudyPlanService planning, Form fields, Map<St
                 Map.entry("company", target.company().map(Slug::text).orElse("")),
                 Map.entry("level", target.level().id()),
                 Map.entry("date", target.date().toString()),
-                Map.entry("hours", InterviewTargetValidator.hours(target.minutesADay())),
+                Map.entry("hours", hours(target.time())),
                 Map.entry("dates-off", String.join(", ", texts(target.datesOff(), LocalDate::toString))),
                 Map.entry("list", target.list().orElse(""))));
-        target.minutesByDay()
-                .forEach((day, minutes) ->
-                        values.put(WeeklyHoursParser.field(day), InterviewTargetValidator.hours(minutes)));
+        for (DayOfWeek day : DayOfWeek.values()) {
+            int minutes = target.time().on(day);
+            if (minutes != usual(target.time(), day)) {
+                values.put(WeeklyHoursParser.field(day), InterviewTargetValidator.hours(minutes));
+            }
+        }
         Map<String, List<String>> checked = Map.ofEntries(
                 Map.entry("off", texts(target.daysOff(), DayOfWeek::name)),
                 Map.entry("language", texts(target.languages(), Language::id)),
                 Map.entry("known", List.copyOf(target.known())));
         return new InterviewTargetForm(planning, new Form(values), checked);
+    }
+
+    /// Such as `2`, or `1, 3` if weekends differ.
+    private static String hours(StudyTime time) {
+        return IntStream.of(usual(time, DayOfWeek.MONDAY), usual(time, DayOfWeek.SUNDAY))
+                .distinct()
+                .mapToObj(InterviewTargetValidator::hours)
+                .collect(Collectors.joining(", "));
+    }
+
+    /// The minutes that the field for all days gives this one.
+    private static int usual(StudyTime time, DayOfWeek day) {
+        return day.compareTo(DayOfWeek.SATURDAY) < 0 ? time.usual() : time.on(DayOfWeek.SATURDAY);
     }
 
     private static <T> List<String> texts(Set<T> values, Function<T, String> text) {

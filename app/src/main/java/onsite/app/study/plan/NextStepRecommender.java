@@ -207,7 +207,7 @@ public final class NextStepRecommender {
 
     private String about(Step step, ExerciseInfo exercise, PracticeSnapshot remembered) {
         if (step.kind().equals(StudySession.Kind.REHEARSAL.id())) {
-            return "A light rehearsal of your interview. You know this one, so do it from scratch and talk out loud.";
+            return "A light rehearsal of your interview. You know this one, so start from scratch and talk out loud.";
         }
         return remembered
                 .of(exercise.id())

@@ -59,7 +59,7 @@ public record PlacementPages(AppContext app, PerPersonCache<StudyPlanService> pl
         String result = progress.practiced()
                 .of(problem.id())
                 .map(known -> passed
-                        ? "You skip the basics."
+                        ? "Your plan skips the lessons and easy problems of these patterns."
                         : "The basics stay in your plan. " + known.last().reason())
                 .orElse("");
         String patterns = paths.stream().map(path -> path.lesson().title()).collect(Collectors.joining(" · "));

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.app.platform.practice.LessonProgress;
+import onsite.app.platform.registry.LearningPath;
 import onsite.app.platform.registry.Lesson;
 import onsite.app.platform.registry.LessonCatalog;
 import onsite.app.platform.schedule.UpcomingInterview;
@@ -36,6 +37,7 @@ final class PlanLessons {
     private static final Map<String, String> OF_KINDS = Map.of("kata", "races-and-deadlocks");
 
     private static final String ASSESSMENT = "online-assessment";
+    private static final String BIG_O = "big-o";
     private static final String PRINCIPLES = "leadership-principles";
 
     private final ExerciseProminence prominence;
@@ -61,7 +63,7 @@ final class PlanLessons {
     /// The unread lessons for these exercises, and for every type of round.
     ///
     /// @param interviews those that are ahead
-    Lessons unread(LessonProgress progress, List<ExerciseInfo> exercises, List<UpcomingInterview> interviews) {
+    Lessons unread(LessonProgress progress, List<ExerciseInfo> exercises, List<UpcomingInterview> interviews, boolean isLearning) {
         Map<ExerciseId, ExerciseInfo> unread =
                 bySlug.values().stream().filter(progress::needs).collect(Collectors.toMap(Lesson::id, Lesson::info));
         Set<String> principles = principles(exercises, interviews);
@@ -72,7 +74,7 @@ final class PlanLessons {
                         && exercise.topics().stream().anyMatch(principles::contains);
                 byExercise.put(
                         exercise.id(),
-                        Stream.concat(isPrinciple ? find(PRINCIPLES) : Stream.empty(), before(exercise, progress))
+                        Stream.concat(isPrinciple ? find(PRINCIPLES) : Stream.empty(), before(exercise, progress, isLearning))
                                 .flatMap(lesson -> Stream.ofNullable(unread.get(lesson.id())))
                                 .toList());
             }
@@ -90,15 +92,25 @@ final class PlanLessons {
     }
 
     /// The lessons that a day's list shows before an exercise: those to read, and those finished on that day.
-    Stream<Lesson> onListOf(LocalDate day, ExerciseInfo exercise, LessonProgress progress) {
-        return before(exercise, progress)
+    Stream<Lesson> onListOf(LocalDate day, ExerciseInfo exercise, LessonProgress progress, boolean isLearning) {
+        return before(exercise, progress, isLearning)
                 .filter(lesson -> day.equals(progress.finished().get(lesson.id().text()))
                         || (!progress.practiced().isDone(exercise.id()) && progress.needs(lesson)));
     }
 
+    /// A learner reads about Big-O after their first problem, unless they've placed out of a path.
+    private Stream<Lesson> before(ExerciseInfo exercise, LessonProgress progress, boolean isLearning) {
+        List<LearningPath> paths = progress.curriculum().paths();
+        boolean needsBigO = isLearning
+                && progress.curriculum().pathOf(exercise.id()).isPresent()
+                && !paths.getFirst().problems().getFirst().equals(exercise.id())
+                && paths.stream().noneMatch(progress::isPlacedOut);
+        return Stream.concat(needsBigO ? find(BIG_O) : Stream.empty(), own(exercise, progress));
+    }
+
     /// A problem on a learning path needs that path's lesson. Any other needs the lesson of its roadmap topic.
     /// Many lessons may suggest the same design, so it gets only the first.
-    private Stream<Lesson> before(ExerciseInfo exercise, LessonProgress progress) {
+    private Stream<Lesson> own(ExerciseInfo exercise, LessonProgress progress) {
         List<Lesson> named = naming.getOrDefault(exercise.id(), List.of());
         if (!exercise.id().is(ExerciseId.PROBLEM)) {
             return Stream.concat(

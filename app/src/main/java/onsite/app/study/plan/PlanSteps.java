@@ -49,6 +49,16 @@ record PlanSteps(ExerciseRegistry exercises) {
         return step.ids().stream().findFirst().filter(id -> step.address().equals(ExerciseRegistry.address(id)));
     }
 
+    /// Such as `Review`, if the candidate has done the step's exercise before.
+    static Optional<String> repetition(Step step) {
+        return switch (step.kind()) {
+            case "retry" -> Optional.of("Try again");
+            case "review" -> Optional.of("Review");
+            case "rehearsal" -> Optional.of("Rehearsal");
+            default -> Optional.empty();
+        };
+    }
+
     static Step step(Lesson lesson) {
         return new Step(
                 Kind.LESSON.id(),

@@ -24,6 +24,7 @@ import onsite.coach.plan.Plan;
 import onsite.coach.plan.PlanDay;
 import onsite.coach.plan.PlanOutcome;
 import onsite.coach.plan.PlanProgress;
+import onsite.coach.plan.StudySession;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.interview.Company;
 import onsite.exercise.interview.LoopPhase;
@@ -151,18 +152,14 @@ public record PlanView(
     }
 
     public String kind(Step step) {
-        return switch (step.kind()) {
-            case "retry" -> "Try again";
-            case "review" -> "Review";
-            case "rehearsal" -> "Rehearsal";
-            case "new" ->
-                step.ids().stream()
-                        .findFirst()
-                        .flatMap(exercises::find)
-                        .map(exercises::label)
-                        .orElse("");
-            default -> ""; // the title says it
-        };
+        if (!step.kind().equals(StudySession.Kind.NEW.id())) {
+            return PlanSteps.repetition(step).orElse(""); // the title says the rest
+        }
+        return step.ids().stream()
+                .findFirst()
+                .flatMap(exercises::find)
+                .map(exercises::label)
+                .orElse("");
     }
 
     /// @param pattern such as `MMM d`

@@ -74,7 +74,10 @@ public final class RecommendationReasons {
                 sentences.add("Last time, you solved it " + known.help().words() + ".");
             }
             if (dates.day(known).isBefore(day)) {
-                sentences.add("Due since " + PlanView.date(dates.day(known), "MMM d") + ".");
+                String due = PlanView.date(dates.day(known), "MMM d");
+                sentences.add(dates.day(known).isAfter(planning.today())
+                        ? "It's due on " + due + ", but there's no room until this day."
+                        : "Due since " + due + ".");
             }
         });
         return sentences.toString();
@@ -84,7 +87,7 @@ public final class RecommendationReasons {
         return lessons.curriculum()
                 .pathOf(exercise.id())
                 .filter(_ -> on.isPaths())
-                .map(path -> new Reason(path.lesson().title(), "a step on its learning path", path.idea(exercise.id())))
+                .map(path -> new Reason("", "It's on the learning path “" + path.lesson().title() + "”", path.idea(exercise.id())))
                 .orElse(Reason.of("On " + on.name()));
     }
 

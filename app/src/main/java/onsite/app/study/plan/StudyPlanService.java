@@ -239,7 +239,7 @@ public final class StudyPlanService {
                     list(target),
                     proved,
                     lessons,
-                    planLessons.unread(lessons, exercises, interviews(target)));
+                    planLessons.unread(lessons, exercises, interviews(target), target.followsPaths()));
             StudyTime time = given.minutesLeft().isPresent()
                     ? target.time()
                             .with(
@@ -258,7 +258,8 @@ public final class StudyPlanService {
 
     /// The lessons that today's list shows before an exercise.
     Stream<Lesson> lessonsBefore(ExerciseId id, LessonProgress progress) {
-        return exercises().find(id).stream().flatMap(exercise -> planLessons.onListOf(today(), exercise, progress));
+        boolean isLearning = target().filter(StoredInterviewTarget::followsPaths).isPresent();
+        return exercises().find(id).stream().flatMap(exercise -> planLessons.onListOf(today(), exercise, progress, isLearning));
     }
 
     LessonProgress lessons() {

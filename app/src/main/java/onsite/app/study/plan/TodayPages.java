@@ -212,8 +212,8 @@ public final class TodayPages implements Routes {
                 .filter(used -> line.done() && used != HelpUsed.NONE);
         if (help.isPresent()) {
             note = "Solved " + help.get().words();
-        } else if (step.kind().equals(StudySession.Kind.REHEARSAL.id())) {
-            note = "Rehearsal";
+        } else if (PlanSteps.repetition(step).isPresent()) {
+            note = PlanSteps.repetition(step).get();
         } else if (!line.isCards()) {
             note = exercise(user, step)
                     .map(user.exercises()::label)
@@ -281,7 +281,7 @@ public final class TodayPages implements Routes {
         }
         List<Round> rounds = interview.rounds();
         return rounds.size() == 1
-                ? "We assumed " + rounds.getFirst().minutes() + " minutes of coding."
+                ? "We assumed that it's a " + rounds.getFirst().minutes() + "-minute coding round."
                 : "We assumed the usual rounds.";
     }
 

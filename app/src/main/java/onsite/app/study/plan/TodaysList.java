@@ -281,15 +281,18 @@ public final class TodaysList {
         remake(remembered, Optional.of(minutesDone(remembered) + minutesLeft));
     }
 
+    /// With the lessons that were finished today, whose exercises may leave the list.
     private List<Step> finished(PracticeSnapshot remembered) {
         return kept().stream()
-                .flatMap(list -> list.steps().stream().filter(step -> isDone(step, list.steps(), remembered)))
+                .flatMap(list -> withLessons(list.steps(), remembered).stream())
+                .filter(Line::done)
+                .map(Line::step)
                 .toList();
     }
 
     private int minutesDone(PracticeSnapshot remembered) {
-        return withLessons(finished(remembered), remembered).stream()
-                .mapToInt(line -> line.step().minutes())
+        return finished(remembered).stream()
+                .mapToInt(Step::minutes)
                 .sum();
     }
 

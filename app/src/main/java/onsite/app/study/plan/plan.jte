@@ -153,7 +153,7 @@
             label = "Level",
             options = @`@for(var option : view.form().levels())<option value="${option.value()}" selected="${option.chosen()}">${option.label()}</option>@endfor`)
         @template.platform.html.field(form = fields, name = "date", label = "Interview date", example = "Mar 12")
-        @template.platform.html.field(form = fields, name = "hours", label = "Hours per day", hint = "Or weekdays, weekends: 1, 3")
+        @template.platform.html.field(form = fields, name = "hours", label = "Hours per day", hint = "Type 1, 3 for one hour on weekdays and three on weekends.")
         @template.platform.html.field(form = fields, name = "dates-off", label = "Dates off", example = "Dec 24, Dec 31", length = 2000)
         @template.platform.html.select(
             form = fields,
@@ -162,7 +162,7 @@
             options = @`<option value="${view.outcome().isPresent() ? "none" : ""}">${view.outcome().isPresent() ? "No list" : "Let Onsite choose"}</option>@for(var option : view.form().lists())<option value="${option.value()}" selected="${option.chosen()}">${option.label()}</option>@endfor`)
       </div>
       <fieldset class="hours-by-day">
-        <legend>Hours on days that differ</legend>
+        <legend>Different hours on some days?</legend>
         @for(var day : view.form().days().entrySet())
         @template.platform.html.field(form = fields, name = day.getKey(), label = day.getValue(), length = 20)
         @endfor

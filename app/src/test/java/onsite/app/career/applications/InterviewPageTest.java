@@ -103,7 +103,7 @@ class InterviewPageTest {
         Document today = page("/today");
         assertThat(today.select(".countdown").text())
                 .contains("5 days to DoorDash", "Phone screen on Saturday, November 14", "Day 1 of your 5-day plan")
-                .contains("We assumed 45 minutes of coding.");
+                .contains("We assumed that it's a 45-minute coding round.");
         assertThat(today.select("a[href=/stories]").eachText()).doesNotContain("prepare your stories");
         assertThat(rounds(next())).containsExactly("Coding 45 min");
         assertThat(page(next()).select("#screen").text())

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -151,6 +152,30 @@ class RealWeekTest {
                                 .isEqualTo(Difficulty.EASY);
                     });
         }
+    }
+
+    @Test
+    void aLearnersShortDaysHaveEasyProblemsWhileMediumOnesWaitForTheWeekend() throws Exception {
+        candidate.interview("", "", 60, "junior", "0.5, 2");
+
+        assertThat(candidate.page("/plan").select("#weeks a").eachAttr("href")).contains("/lesson/big-o");
+        List<Row> weekdays = new ArrayList<>();
+        for (int day = 14; day < 19; day++) {
+            weekdays.addAll(candidate.planned(day));
+        }
+        assertThat(weekdays).filteredOn(row -> row.note().endsWith("Easy")).hasSizeGreaterThanOrEqualTo(2);
+    }
+
+    @Test
+    void aProblemThatIsDueOpensWithoutTheOldAnswer() throws Exception {
+        candidate.api.put("/api/v1/drafts/two-sum/python", "{\"source\":\"# my old answer\"}");
+        candidate.solve(ExerciseId.of("two-sum"), HelpUsed.EDITORIAL, SOLVING);
+        assertThat(candidate.api.get("/problems/two-sum?language=python").body()).contains("# my old answer");
+
+        candidate.goTo(1);
+
+        assertThat(candidate.api.get("/problems/two-sum?language=python").body()).doesNotContain("# my old answer");
+        assertThat(candidate.api.get("/api/v1/drafts/two-sum/python/earlier").body()).contains("# my old answer");
     }
 
     @Test

@@ -10,8 +10,10 @@ record DailyLimits(int minutes) {
     private static final int CARD_MINUTES_MIN = 5;
 
     /// The cap on new problems: three at two hours a day, five at four.
-    int problems() {
-        return heavy() + 1;
+    ///
+    /// @param followsPaths then most problems are easy, so a long day holds more of them
+    int problems(boolean followsPaths) {
+        return Math.max(heavy() + 1, followsPaths ? minutes / 35 : 0);
     }
 
     /// The cap on new medium and hard problems.

@@ -296,12 +296,12 @@ final class DayAgenda {
     }
 
     boolean fitsAnyReview() {
-        return fitsReview(Math.min(TimeEstimates.AGAIN_MIN, limits.reviewMinutes()));
+        return fitsReview(TimeEstimates.AGAIN_MIN);
     }
 
     /// What took hints takes twice as long to repeat.
     int again(ExerciseInfo exercise) {
-        int minutes = Math.min(TimeEstimates.again(exercise), limits.reviewMinutes());
+        int minutes = Math.min(TimeEstimates.again(exercise), Math.max(TimeEstimates.AGAIN_MIN, limits.reviewMinutes()));
         return reviews.wasHelped(exercise) ? 2 * minutes : minutes;
     }
 

@@ -85,6 +85,14 @@ final class NewProblemScheduler {
         if (solve(next.getFirst(), reason)) {
             return true;
         }
+        // On a learning path, a problem that has to wait for a longer day doesn't hold up the easy ones.
+        if (problems.followsPaths() && next.getFirst().minutes() > agenda.whole()) {
+            return problems.others(agenda.number())
+                    .filter(TimeEstimates::isEasy)
+                    .findFirst()
+                    .filter(each -> solve(each, reason))
+                    .isPresent();
+        }
         // Only time that nothing else wants goes to a problem that isn't next. It mustn't open a topic out of turn.
         return reason == Reason.SPARE_TIME
                 && !problems.keepsOrder()
@@ -139,7 +147,7 @@ final class NewProblemScheduler {
         int reviewMinutes = IntStream.range(agenda.number() + 1, until)
                 .map(this::reviewMinutes)
                 .sum();
-        return solved.size() < agenda.limits().problems()
+        return solved.size() < agenda.limits().problems(problems.followsPaths())
                 && (TimeEstimates.isEasy(problem) || heavy < agenda.limits().heavy())
                 && (problem.difficulty() != Difficulty.HARD
                         || Collections.frequency(solved, Difficulty.HARD)

@@ -190,7 +190,7 @@ public final class Planner {
                 || target.minutesADay() < 120;
 
         int most = timeline.from(today).stream()
-                .mapToInt(day -> new DailyLimits(timeline.minutes(day)).problems())
+                .mapToInt(day -> new DailyLimits(timeline.minutes(day)).problems(catalog.followsPaths()))
                 .sum();
         int all = choose.apply(most).size();
         int fits = mostThatFit(all, count -> {

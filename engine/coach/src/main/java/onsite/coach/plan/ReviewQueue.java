@@ -158,13 +158,14 @@ final class ReviewQueue {
                 .toList();
     }
 
-    /// The first reviews whose due date is after one day, up to another. Those that took help come first.
+    /// The first reviews whose due date is after one day, up to another. Those that took help come first, however
+    /// late they are.
     List<ExerciseInfo> fallingDue(LocalDate after, LocalDate until) {
         return waiting.stream()
                 .takeWhile(Done::isFirst)
                 .filter(each -> each.last()
                         .due()
-                        .filter(due -> due.isAfter(after) && !due.isAfter(until))
+                        .filter(due -> (due.isAfter(after) || each.last().helped()) && !due.isAfter(until))
                         .isPresent())
                 .sorted(Comparator.comparing(each -> !each.last().helped()))
                 .map(Done::exercise)
