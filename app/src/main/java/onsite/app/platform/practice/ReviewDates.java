@@ -21,12 +21,12 @@ public record ReviewDates(Optional<StoredInterviewTarget> target, ZoneId zone, I
         return target.map(plan -> plan.studyDayFrom(due)).orElse(due);
     }
 
-    /// Such as `due in 8 days` or `due now`.
-    public String words(ExerciseReviewState known) {
+    /// Such as `in 8 days` or `now`.
+    public String when(ExerciseReviewState known) {
         Duration left = known.memory().interval().toDays() == 0
                 ? Duration.between(now, known.dueAt(zone))
                 : Duration.ofDays(ChronoUnit.DAYS.between(StudyDay.of(now, zone), day(known)));
-        return left.isPositive() ? "due in " + DurationFormat.words(left) : "due now";
+        return left.isPositive() ? "in " + DurationFormat.words(left) : "now";
     }
 
     /// Such as `Done 2 times, due in 8 days` or `Solved with hints, due in 1 day`.
@@ -34,6 +34,6 @@ public record ReviewDates(Optional<StoredInterviewTarget> target, ZoneId zone, I
         String done = known.help() == HelpUsed.NONE
                 ? "Done " + (known.times() == 1 ? "once" : known.times() + " times")
                 : "Solved " + known.help().words();
-        return done + ", " + words(known);
+        return done + ", due " + when(known);
     }
 }

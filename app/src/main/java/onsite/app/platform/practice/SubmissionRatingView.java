@@ -11,7 +11,7 @@ import onsite.exercise.text.HumanFormat;
 ///
 /// @param submission that solved it
 /// @param reason a sentence
-/// @param again such as `due in 8 days`; empty if it was solved on another site
+/// @param again such as `in 8 days` or `now`; empty if it was solved on another site
 public record SubmissionRatingView(String submission, String reason, List<Choice> choices, String again) {
 
     /// @param current whether it's the current rating
@@ -33,6 +33,6 @@ public record SubmissionRatingView(String submission, String reason, List<Choice
                                 .toList(),
                         solved.last().wasImported()
                                 ? ""
-                                : practice.reviewDates().words(solved)));
+                                : practice.reviewDates().when(solved)));
     }
 }

@@ -88,7 +88,8 @@ final class ProblemTableReader {
 
     private boolean hasKnownMarks() {
         return IntStream.range(0, evident.size())
-                .anyMatch(i -> evident.get(i) == HistoryColumn.IGNORE && table.marks(i).areKnownMarks());
+                .anyMatch(i ->
+                        evident.get(i) == HistoryColumn.IGNORE && table.marks(i).areKnownMarks());
     }
 
     /// Whether it says how often a company asks each problem.
@@ -125,13 +126,15 @@ final class ProblemTableReader {
         List<Row> all = Stream.concat(table.above().stream(), rows.stream()).toList();
         findings.keep(IntStream.range(0, evident.size()).mapToObj(this::heading).toList(), all);
         if (listsApplications()) {
-            rows.forEach(row -> findings.skipLine(row.line(), ProblemTable.text(row), "it looks like a job application"));
+            rows.forEach(
+                    row -> findings.skipLine(row.line(), ProblemTable.text(row), "it looks like a job application"));
             return;
         }
         for (Row row : table.above()) {
             skipUnlessHeading(row, "it's above the header", findings);
         }
-        table.guessedHeader().ifPresent(row -> findings.skipLine(row.line(), ProblemTable.text(row), "it looks like a header"));
+        table.guessedHeader()
+                .ifPresent(row -> findings.skipLine(row.line(), ProblemTable.text(row), "it looks like a header"));
         List<HistoryColumn> columns = new ArrayList<>();
         for (int i = 0; i < evident.size(); i++) {
             askColumn(i, answers, findings.wantsUnsolved()).ifPresent(columns::add);

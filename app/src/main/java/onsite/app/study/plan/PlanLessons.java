@@ -63,7 +63,11 @@ final class PlanLessons {
     /// The unread lessons for these exercises, and for every type of round.
     ///
     /// @param interviews those that are ahead
-    Lessons unread(LessonProgress progress, List<ExerciseInfo> exercises, List<UpcomingInterview> interviews, boolean isLearning) {
+    Lessons unread(
+            LessonProgress progress,
+            List<ExerciseInfo> exercises,
+            List<UpcomingInterview> interviews,
+            boolean isLearning) {
         Map<ExerciseId, ExerciseInfo> unread =
                 bySlug.values().stream().filter(progress::needs).collect(Collectors.toMap(Lesson::id, Lesson::info));
         Set<String> principles = principles(exercises, interviews);
@@ -74,7 +78,9 @@ final class PlanLessons {
                         && exercise.topics().stream().anyMatch(principles::contains);
                 byExercise.put(
                         exercise.id(),
-                        Stream.concat(isPrinciple ? find(PRINCIPLES) : Stream.empty(), before(exercise, progress, isLearning))
+                        Stream.concat(
+                                        isPrinciple ? find(PRINCIPLES) : Stream.empty(),
+                                        before(exercise, progress, isLearning))
                                 .flatMap(lesson -> Stream.ofNullable(unread.get(lesson.id())))
                                 .toList());
             }

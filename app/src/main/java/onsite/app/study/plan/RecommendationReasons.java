@@ -75,9 +75,10 @@ public final class RecommendationReasons {
             }
             if (dates.day(known).isBefore(day)) {
                 String due = PlanView.date(dates.day(known), "MMM d");
-                sentences.add(dates.day(known).isAfter(planning.today())
-                        ? "It's due on " + due + ", but there's no room until this day."
-                        : "Due since " + due + ".");
+                sentences.add(
+                        dates.day(known).isAfter(planning.today())
+                                ? "It's due on " + due + ", but there's no room until this day."
+                                : "Due since " + due + ".");
             }
         });
         return sentences.toString();
@@ -87,7 +88,8 @@ public final class RecommendationReasons {
         return lessons.curriculum()
                 .pathOf(exercise.id())
                 .filter(_ -> on.isPaths())
-                .map(path -> new Reason("", "It's on the learning path “" + path.lesson().title() + "”", path.idea(exercise.id())))
+                .map(path -> new Reason(
+                        "", "It's on the learning path “" + path.lesson().title() + "”", path.idea(exercise.id())))
                 .orElse(Reason.of("On " + on.name()));
     }
 

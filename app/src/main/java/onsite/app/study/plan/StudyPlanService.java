@@ -258,8 +258,10 @@ public final class StudyPlanService {
 
     /// The lessons that today's list shows before an exercise.
     Stream<Lesson> lessonsBefore(ExerciseId id, LessonProgress progress) {
-        boolean isLearning = target().filter(StoredInterviewTarget::followsPaths).isPresent();
-        return exercises().find(id).stream().flatMap(exercise -> planLessons.onListOf(today(), exercise, progress, isLearning));
+        boolean isLearning =
+                target().filter(StoredInterviewTarget::followsPaths).isPresent();
+        return exercises().find(id).stream()
+                .flatMap(exercise -> planLessons.onListOf(today(), exercise, progress, isLearning));
     }
 
     LessonProgress lessons() {

@@ -291,9 +291,7 @@ public final class TodaysList {
     }
 
     private int minutesDone(PracticeSnapshot remembered) {
-        return finished(remembered).stream()
-                .mapToInt(Step::minutes)
-                .sum();
+        return finished(remembered).stream().mapToInt(Step::minutes).sum();
     }
 
     /// Makes today's list. Its finished steps stay.

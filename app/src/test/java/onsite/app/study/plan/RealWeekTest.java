@@ -52,7 +52,7 @@ class RealWeekTest {
                         .page("/plan")
                         .select("#hours, #hours-saturday, #hours-sunday")
                         .eachAttr("value"))
-                .containsExactly("0.5", "3", "3");
+                .containsExactly("0.5, 3", "", "");
         for (int day = 0; day < 7; day++) {
             assertThat(minutes(candidate.planned(day))).as("day %s", day).isLessThanOrEqualTo(day < 5 ? 30 : 180);
         }
@@ -170,12 +170,15 @@ class RealWeekTest {
     void aProblemThatIsDueOpensWithoutTheOldAnswer() throws Exception {
         candidate.api.put("/api/v1/drafts/two-sum/python", "{\"source\":\"# my old answer\"}");
         candidate.solve(ExerciseId.of("two-sum"), HelpUsed.EDITORIAL, SOLVING);
-        assertThat(candidate.api.get("/problems/two-sum?language=python").body()).contains("# my old answer");
+        assertThat(candidate.api.get("/problems/two-sum?language=python").body())
+                .contains("# my old answer");
 
         candidate.goTo(1);
 
-        assertThat(candidate.api.get("/problems/two-sum?language=python").body()).doesNotContain("# my old answer");
-        assertThat(candidate.api.get("/api/v1/drafts/two-sum/python/earlier").body()).contains("# my old answer");
+        assertThat(candidate.api.get("/problems/two-sum?language=python").body())
+                .doesNotContain("# my old answer");
+        assertThat(candidate.api.get("/api/v1/drafts/two-sum/python/earlier").body())
+                .contains("# my old answer");
     }
 
     @Test

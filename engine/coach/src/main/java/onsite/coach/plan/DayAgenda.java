@@ -301,7 +301,8 @@ final class DayAgenda {
 
     /// What took hints takes twice as long to repeat.
     int again(ExerciseInfo exercise) {
-        int minutes = Math.min(TimeEstimates.again(exercise), Math.max(TimeEstimates.AGAIN_MIN, limits.reviewMinutes()));
+        int minutes =
+                Math.min(TimeEstimates.again(exercise), Math.max(TimeEstimates.AGAIN_MIN, limits.reviewMinutes()));
         return reviews.wasHelped(exercise) ? 2 * minutes : minutes;
     }
 
