@@ -15,11 +15,11 @@ import onsite.app.platform.html.ExerciseThumbnail;
 import onsite.app.platform.html.FormattedTime;
 import onsite.app.platform.practice.DueCardQueue;
 import onsite.app.platform.practice.ExerciseReviewState;
-import onsite.app.platform.practice.LessonProgress;
 import onsite.app.platform.practice.PracticeHistory;
 import onsite.app.platform.practice.PracticeSnapshot;
 import onsite.app.platform.practice.RankedRecommendations;
 import onsite.app.platform.registry.AssignedExercise;
+import onsite.app.platform.registry.Curriculum;
 import onsite.app.platform.registry.LearningPath;
 import onsite.app.platform.registry.Recommendation;
 import onsite.app.platform.schedule.StoredInterviewTarget;
@@ -125,20 +125,23 @@ public final class NextStepRecommender {
     /// The step after one that the candidate took outside their plan: the next of its learning path, or the rest of
     /// the placement.
     private Optional<Recommendation> sequel(ExerciseId done, PracticeSnapshot remembered) {
+        Curriculum curriculum = list.lessons().curriculum();
+        boolean isPlacement = curriculum.placement().containsKey(done);
+        Optional<LearningPath> path = curriculum.pathOf(done);
+        if (path.isEmpty() && !isPlacement) {
+            return Optional.empty();
+        }
         Optional<StoredInterviewTarget> target = practice.target();
         if (target.isPresent() && list.checklist().has(done)) {
             return Optional.empty();
         }
-        LessonProgress lessons = planning.lessons();
-        if (target.filter(StoredInterviewTarget::followsPaths).isPresent()
-                && lessons.curriculum().placement().containsKey(done)) {
+        if (isPlacement && target.filter(StoredInterviewTarget::followsPaths).isPresent()) {
             return Optional.of(PLACEMENT);
         }
-        return lessons.nextOnPath(done, practice.exercises()).map(next -> {
-            LearningPath path = lessons.curriculum().pathOf(done).orElseThrow();
+        return planning.lessons().nextOnPath(done, practice.exercises()).map(next -> {
             Step step = PracticeSuggester.step(StudySession.Kind.NEW, next);
             return exercise(
-                    step, next, remembered, "Learning path: " + path.lesson().title(), false);
+                    step, next, remembered, "Learning path: " + path.orElseThrow().lesson().title(), false);
         });
     }
 

@@ -256,10 +256,13 @@ public final class StudyPlanService {
         });
     }
 
+    /// Whether the plan follows the learning paths.
+    boolean isLearning() {
+        return target().filter(StoredInterviewTarget::followsPaths).isPresent();
+    }
+
     /// The lessons that today's list shows before an exercise.
-    Stream<Lesson> lessonsBefore(ExerciseId id, LessonProgress progress) {
-        boolean isLearning =
-                target().filter(StoredInterviewTarget::followsPaths).isPresent();
+    Stream<Lesson> lessonsBefore(ExerciseId id, LessonProgress progress, boolean isLearning) {
         return exercises().find(id).stream()
                 .flatMap(exercise -> planLessons.onListOf(today(), exercise, progress, isLearning));
     }

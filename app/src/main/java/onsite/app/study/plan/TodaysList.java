@@ -183,9 +183,8 @@ public final class TodaysList {
     }
 
     private OptionalInt minutesADay() {
-        Optional<Integer> chosen = kept().flatMap(DailyTodoList::minutes);
         return practice.target().filter(target -> !target.date().isBefore(planning.today())).stream()
-                .mapToInt(target -> chosen.orElse(target.time().on(planning.today())))
+                .mapToInt(target -> kept().flatMap(DailyTodoList::minutes).orElse(target.time().on(planning.today())))
                 .findFirst();
     }
 
@@ -200,6 +199,7 @@ public final class TodaysList {
     /// An exercise's lesson isn't stored with the list. One that was finished today stays.
     private List<Line> withLessons(List<Step> steps, PracticeSnapshot remembered) {
         LessonProgress lessons = planning.lessons();
+        boolean isLearning = planning.isLearning();
         Set<ExerciseId> listed = new HashSet<>();
         List<Line> all = new ArrayList<>();
         for (Step step : steps) {
@@ -210,7 +210,7 @@ public final class TodaysList {
             }
             own.map(Stream::of)
                     .orElseGet(
-                            () -> PlanSteps.exercise(step).stream().flatMap(id -> planning.lessonsBefore(id, lessons)))
+                            () -> PlanSteps.exercise(step).stream().flatMap(id -> planning.lessonsBefore(id, lessons, isLearning)))
                     .filter(lesson -> listed.add(lesson.id()))
                     .forEach(lesson -> all.add(new Line(PlanSteps.step(lesson), lessons.isFinished(lesson))));
             if (own.isEmpty()) {
@@ -323,8 +323,7 @@ public final class TodaysList {
 
     /// Newcomers want to start with a problem, unless they've asked to be taught.
     boolean startsWithAProblem(PracticeSnapshot remembered) {
-        return remembered.exercises().isEmpty()
-                && practice.target().filter(StoredInterviewTarget::followsPaths).isEmpty();
+        return remembered.exercises().isEmpty() && !planning.isLearning();
     }
 
     /// The list only decides whether today has cards. The review queue decides which, and the day's time how many.
@@ -368,9 +367,10 @@ public final class TodaysList {
                 : List.of();
         // An exercise brings its own lesson along, and takes it away when it's replaced.
         LessonProgress lessons = planning.lessons();
+        boolean isLearning = target.followsPaths();
         Set<String> implied = steps.stream()
                 .flatMap(step -> PlanSteps.exercise(step).stream())
-                .flatMap(id -> planning.lessonsBefore(id, lessons))
+                .flatMap(id -> planning.lessonsBefore(id, lessons, isLearning))
                 .map(Lesson::address)
                 .collect(Collectors.toSet());
         return steps.stream().filter(step -> !implied.contains(step.address())).toList();

@@ -24,6 +24,8 @@ import onsite.exercise.interview.RoundType;
 /// [DayAgenda] tracks the deficits and the current day.
 final class DayScheduler {
     private static final int DAYS_BETWEEN_ASSESSMENTS = 3;
+    private static final int DAYS_AHEAD_MAX = 3;
+
     /// A plan of this many minutes insists on all core stories.
     private static final int MINUTES_FOR_CORE_STORIES = 720;
 
@@ -453,7 +455,7 @@ final class DayScheduler {
                 if (agenda.rest() == before
                         && bringsNew
                         && (agenda.owed(type) > 0
-                                || (agenda.rest() > DailyLimits.CARD_MINUTES_MAX && !isOnlyTouchedOn(type)))
+                                || (agenda.rest() > DailyLimits.CARD_MINUTES_MAX && takesSpareTime(type)))
                         && !questions(type).isEmpty()) {
                     ask(type);
                 }
@@ -475,6 +477,12 @@ final class DayScheduler {
                 ask(RoundType.DOMAIN);
             }
         }
+    }
+
+    /// A design is too long to fill a gap once designs are days ahead of their share.
+    private boolean takesSpareTime(RoundType type) {
+        boolean isFarAhead = agenda.owed(type) < -DAYS_AHEAD_MAX * timeline.minutesADay();
+        return !isOnlyTouchedOn(type) && !(type == RoundType.DESIGN && isFarAhead);
     }
 
     /// Whether stories only come up in a question beside another round, so that a few are enough.
