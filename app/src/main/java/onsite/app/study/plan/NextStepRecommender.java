@@ -141,7 +141,11 @@ public final class NextStepRecommender {
         return planning.lessons().nextOnPath(done, practice.exercises()).map(next -> {
             Step step = PracticeSuggester.step(StudySession.Kind.NEW, next);
             return exercise(
-                    step, next, remembered, "Learning path: " + path.orElseThrow().lesson().title(), false);
+                    step,
+                    next,
+                    remembered,
+                    "Learning path: " + path.orElseThrow().lesson().title(),
+                    false);
         });
     }
 

@@ -184,7 +184,8 @@ public final class TodaysList {
 
     private OptionalInt minutesADay() {
         return practice.target().filter(target -> !target.date().isBefore(planning.today())).stream()
-                .mapToInt(target -> kept().flatMap(DailyTodoList::minutes).orElse(target.time().on(planning.today())))
+                .mapToInt(target -> kept().flatMap(DailyTodoList::minutes)
+                        .orElse(target.time().on(planning.today())))
                 .findFirst();
     }
 
@@ -209,8 +210,8 @@ public final class TodaysList {
                 continue;
             }
             own.map(Stream::of)
-                    .orElseGet(
-                            () -> PlanSteps.exercise(step).stream().flatMap(id -> planning.lessonsBefore(id, lessons, isLearning)))
+                    .orElseGet(() -> PlanSteps.exercise(step).stream()
+                            .flatMap(id -> planning.lessonsBefore(id, lessons, isLearning)))
                     .filter(lesson -> listed.add(lesson.id()))
                     .forEach(lesson -> all.add(new Line(PlanSteps.step(lesson), lessons.isFinished(lesson))));
             if (own.isEmpty()) {

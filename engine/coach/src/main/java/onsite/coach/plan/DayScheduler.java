@@ -24,7 +24,7 @@ import onsite.exercise.interview.RoundType;
 /// [DayAgenda] tracks the deficits and the current day.
 final class DayScheduler {
     private static final int DAYS_BETWEEN_ASSESSMENTS = 3;
-    private static final int DAYS_AHEAD_MAX = 3;
+    private static final int DAYS_AHEAD_MAX = 2;
 
     /// A plan of this many minutes insists on all core stories.
     private static final int MINUTES_FOR_CORE_STORIES = 720;
