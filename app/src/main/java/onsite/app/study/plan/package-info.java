@@ -1,4 +1,4 @@
-/// Today's list and the study plan, as pages, commands, JSON and calendars; also onboarding.
+/// Today's list and the study plan, as pages, commands, JSON and calendars; also onboarding and the placement.
 ///
 /// In: the interview target, and the practice history. Out: a schedule by day. [TodaysList] decides what's on today's
 /// list, and in which order. `onsite.coach.plan` makes the plan. [NextStepRecommender] turns the list and the

@@ -15,9 +15,8 @@ import onsite.exercise.ExerciseInfo;
 /// Chooses new problems for a candidate who follows the learning paths, and puts them in order.
 ///
 /// With little time, the plan has the start of the essential paths. More time adds depth and the other paths, in the
-/// order of [Tier]. The essential paths begin first, in their order, so that missed days cost the others.
-/// A path's harder problems wait until a few more paths have begun, so the first days are gentle, and
-/// each pattern comes back.
+/// order of [Tier]. The essential paths begin first, in their order, so that missed days cost the others. A path's
+/// harder problems wait until a few more paths have begun, so the first days are gentle, and each pattern comes back.
 final class PathProblemSelector {
     /// How many paths later a path's first harder problem comes. The half puts it between two paths.
     private static final double FIRST_HARDER_DELAY = 2.5;
