@@ -78,7 +78,7 @@ final class WeeklyHoursParser {
         return switch (values.size()) {
             case 1 -> values.getFirst();
             case 2 -> day.compareTo(DayOfWeek.SATURDAY) < 0 ? values.getFirst() : values.getLast();
-            default -> values.get(day.ordinal());
+            default -> values.get(day.getValue() - 1);
         };
     }
 

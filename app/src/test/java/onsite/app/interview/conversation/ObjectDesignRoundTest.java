@@ -96,7 +96,8 @@ class ObjectDesignRoundTest {
     /// Plays a whole round, and returns the debrief's text and the request for a reader.
     private static String debriefOf(StagedSolution solution, Path home) throws Exception {
         var clock = new MovedClock();
-        try (Server server = Server.start(TestContext.of(home, System.err, clock), 0)) {
+        var context = TestContext.of(home, System.err, clock);
+        try (Server server = Server.start(context, 0)) {
             ExerciseId design = ExerciseId.of("object:parking-lot");
             var round = RoundClient.begin(server, RoundType.OBJECT_DESIGN, design, clock.instant());
             round.say("The lot hands out tickets, and takes them back.");

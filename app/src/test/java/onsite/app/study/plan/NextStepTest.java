@@ -346,7 +346,7 @@ class NextStepTest {
         plan("meta", 42);
         Document lists = Jsoup.parse(page("/problems") + page("/questions"));
         Elements steps = select("/plan", "#weeks li:not(.done) > a[href~=^/(problems|questions)/]")
-                .not(":has(> small:matchesOwn(^Review$))");
+                .not(":has(> small:matchesOwn(^(Review|Rehearsal)$))");
 
         assertThat(steps.eachAttr("href"))
                 .anyMatch(address -> address.startsWith("/problems/"))

@@ -129,9 +129,8 @@ final class GodClassRule {
                 .map(Member::declaration)
                 .toList();
         String share = part.size() == all ? "all" : 100 * part.size() / all + "%";
-        String advice = "%s does everything: it has %s of your logic. Give each job a type of its own, with the data"
-                + " and the rules for that job.";
-        return new DesignFlaw(
-                largest.getFirst(), DesignPrinciple.DIVIDED_WORK, advice.formatted(part.name, share), largest);
+        String advice = part.name + " does everything: it has " + share
+                + " of your logic. Give each job a type of its own, with the data and the rules for that job.";
+        return new DesignFlaw(largest.getFirst(), DesignPrinciple.DIVIDED_WORK, advice, largest);
     }
 }
