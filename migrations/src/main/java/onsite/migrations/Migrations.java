@@ -10,7 +10,7 @@ import org.flywaydb.core.Flyway;
 /// under `db/onsite` are for SQLite, which had other tables before.
 public record Migrations(Exercises exercises) {
     /// The newest format; a test keeps it so. Exports have the same version.
-    public static final String NEWEST = "234";
+    public static final String NEWEST = "235";
 
     /// The first format with today's tables.
     private static final int JOURNAL = 213;
