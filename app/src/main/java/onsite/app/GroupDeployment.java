@@ -71,7 +71,14 @@ record GroupDeployment(CommandContext context, GroupSettings settings, int port)
         BuildFingerprint edition = BuildFingerprint.of(context.content());
         Clock clock = context.clock();
         var submissions = SubmissionService.ofGroup(
-                graders, shared::mayRun, store, edition.text(), metrics, clock, new SecureRandom());
+                graders,
+                shared::mayRun,
+                store,
+                edition.text(),
+                settings.toolchains(),
+                metrics,
+                clock,
+                new SecureRandom());
         if (!settings.judging()) {
             return new Judging(submissions, submissions::close);
         }

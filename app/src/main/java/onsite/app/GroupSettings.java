@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import onsite.app.group.people.OidcProvider;
+import onsite.app.platform.submissions.GroupToolchains;
 import onsite.app.platform.text.BadInputException;
 import onsite.app.platform.web.GroupInfo;
 
@@ -17,7 +18,12 @@ import onsite.app.platform.web.GroupInfo;
 /// @param listen the network interface
 /// @param judging whether the server also acts as a judge worker
 record GroupSettings(
-        String database, GroupInfo group, Optional<OidcProvider> provider, String listen, boolean judging) {
+        String database,
+        GroupInfo group,
+        Optional<OidcProvider> provider,
+        String listen,
+        boolean judging,
+        GroupToolchains toolchains) {
     static final String DATABASE = "ONSITE_DATABASE";
     static final String ADDRESS = "ONSITE_ADDRESS";
     static final String LISTEN = "ONSITE_LISTEN";
@@ -47,7 +53,8 @@ record GroupSettings(
                 new GroupInfo(setting(settings, NAME).orElse("Onsite"), address),
                 OidcProvider.of(settings),
                 listen,
-                judging.equals("yes"));
+                judging.equals("yes"),
+                GroupToolchains.of(settings.getOrDefault(GroupToolchains.SETTING, "")));
     }
 
     private static Optional<String> setting(Map<String, String> settings, String name) {

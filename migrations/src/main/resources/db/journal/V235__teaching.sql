@@ -23,3 +23,7 @@ create table mistakes (
     submission text not null primary key references submissions (id) on delete cascade,
     mistake text not null
 );
+
+-- A server lists the toolchains that workers must have. A worker says whether it takes jobs for pasted problems.
+alter table machines add column toolchains text not null default '';
+alter table machines add column takes_pasted integer not null default 1;

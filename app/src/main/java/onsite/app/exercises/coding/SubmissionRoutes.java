@@ -114,7 +114,7 @@ public record SubmissionRoutes(AppContext app) implements Routes {
     private boolean lacksWorker(Submission submission) {
         return app.submissions()
                 .workers()
-                .filter(workers -> !workers.canJudge(submission.language()))
+                .filter(workers -> !workers.canJudge(submission))
                 .isPresent();
     }
 

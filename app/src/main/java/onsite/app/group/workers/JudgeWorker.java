@@ -13,6 +13,8 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import onsite.app.platform.store.DatabaseDownException;
 import onsite.app.platform.store.Store;
@@ -21,6 +23,7 @@ import onsite.app.platform.store.StoreUnusableException;
 import onsite.app.platform.store.SubmissionId;
 import onsite.app.platform.store.database.DatabasePubSub;
 import onsite.app.platform.submissions.Graders;
+import onsite.app.platform.submissions.GroupToolchains;
 import onsite.app.platform.submissions.JudgeJobQueue;
 import onsite.app.platform.submissions.JudgingNotifications;
 import onsite.app.platform.submissions.ProcessPauseDetector;
@@ -34,6 +37,7 @@ import onsite.exercise.Language;
 import onsite.exercise.text.HumanFormat;
 import onsite.runner.JudgeEnvironment;
 import onsite.runner.MachineCheck;
+import onsite.runner.ProgramRunner;
 import onsite.runner.language.Toolchain;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,6 +48,7 @@ public final class JudgeWorker implements AutoCloseable {
 
     private static final Duration STEP_PAUSE = Duration.ofMillis(100);
     private static final Duration CONTENT_PAUSE = Duration.ofSeconds(15);
+    private static final Duration TOOLCHAIN_PAUSE = Duration.ofSeconds(10);
 
     /// Concurrent untimed programs per core, as in the program runner.
     private static final int UNTIMED = 2;
@@ -68,6 +73,7 @@ public final class JudgeWorker implements AutoCloseable {
     private final ScheduledThreadPoolExecutor checking = thread("checking");
     private final ProcessPauseDetector stalls;
     private final WorkerHealth health;
+    private final WorkerToolchains toolchains;
 
     /// How far the database's clock is ahead. Workers use that clock to compare heartbeats.
     private volatile Duration skew = Duration.ZERO;
@@ -77,6 +83,7 @@ public final class JudgeWorker implements AutoCloseable {
     private volatile boolean outdated;
     private volatile boolean closing;
     private boolean mismatched;
+    private List<String> differences = List.of();
 
     JudgeWorker(
             Store store,
@@ -84,6 +91,7 @@ public final class JudgeWorker implements AutoCloseable {
             BuildFingerprint edition,
             Set<Language> languages,
             WorkerHealth.Check machine,
+            Function<Language, Set<String>> releases,
             int cores,
             Clock clock) {
         this.store = store;
@@ -94,6 +102,7 @@ public final class JudgeWorker implements AutoCloseable {
         this.clock = clock;
         this.stalls = new ProcessPauseDetector(clock);
         this.health = new WorkerHealth(HumanFormat.capitalize(name), languages, machine);
+        this.toolchains = new WorkerToolchains(HumanFormat.capitalize(name), releases);
         timed = new JobPoller(this, new JudgeJobQueue(store), () -> condition(true), cores);
         untimed = new JobPoller(this, new JudgeJobQueue(store), () -> condition(false), UNTIMED * cores);
     }
@@ -120,8 +129,11 @@ public final class JudgeWorker implements AutoCloseable {
                 .filter(Toolchain::isPresent)
                 .map(Toolchain::language)
                 .collect(Collectors.toSet());
+        ProgramRunner runner = shared.runner();
+        Function<Language, Set<String>> releases =
+                language -> runner.support(language).releases();
         return new JudgeWorker(
-                store, graders, edition, languages, new MachineCheck(shared.runner())::check, cores, clock);
+                store, graders, edition, languages, new MachineCheck(runner)::check, releases, cores, clock);
     }
 
     JudgeWorker start() {
@@ -136,27 +148,37 @@ public final class JudgeWorker implements AutoCloseable {
         repeat(preparing, this::checkContent, CONTENT_PAUSE);
         repeat(ticking, stalls::count, ProcessPauseDetector.TICK);
         repeat(checking, this::checkMachine, WorkerHealth.TICK);
+        repeat(checking, toolchains::inspect, TOOLCHAIN_PAUSE);
         timed.start();
         untimed.start();
         return this;
     }
 
     private String condition(boolean isTimed) {
-        // A pasted problem's own check runs a solution in Python.
         return JudgeJobQueue.condition(edition.text(), workingLanguages(), isTimed)
-                + (health.canJudge(Language.PYTHON) ? "" : JudgeJobQueue.WITHOUT_PASTED);
+                + (takesPasted() ? "" : JudgeJobQueue.WITHOUT_PASTED);
+    }
+
+    /// A pasted problem's own check runs a solution in Python.
+    private boolean takesPasted() {
+        return canJudge(Language.PYTHON);
+    }
+
+    private boolean canJudge(Language language) {
+        return health.canJudge(language) && toolchains.hasRequirements() && toolchains.allows(language);
     }
 
     private Set<Language> workingLanguages() {
-        return languages.stream().filter(health::canJudge).collect(Collectors.toSet());
+        return languages.stream().filter(this::canJudge).collect(Collectors.toSet());
     }
 
     String name() {
         return name;
     }
 
-    Set<Language> languages() {
-        return languages;
+    /// The installed languages, except those whose toolchain is known to differ from the group's.
+    List<Language> languages() {
+        return languages.stream().filter(toolchains::allows).sorted().toList();
     }
 
     /// The database's time.
@@ -190,7 +212,9 @@ public final class JudgeWorker implements AutoCloseable {
         int before = stalls.count();
         BooleanSupplier disturbed = () -> closing || stalls.count() > before;
         try (WorkerHealth.Job job = health.begin(id)) {
-            return new JudgingJobAttempt(id, owner(id), store, clock, step -> report(id, step), leave, disturbed, job)
+            Consumer<SubmissionEvent> steps = step -> report(id, step);
+            return new JudgingJobAttempt(
+                            id, owner(id), store, clock, steps, leave, disturbed, job, toolchains)
                     .run(graders, failures);
         } catch (StoreUnusableException _) {
             signaling.execute(() -> attempt(this::beat)); // which stops it from taking the job again
@@ -250,24 +274,39 @@ public final class JudgeWorker implements AutoCloseable {
             outdated = true;
             return;
         }
+        compareWithServers();
         double busy = Math.max(timed.busy(), untimed.busy());
-        var self = new Machine(
-                name, edition.text(), current ? workingLanguages() : Set.of(), cores, busy, health.faults());
+        Set<Language> offered = current ? workingLanguages() : Set.of();
+        var faults = new ArrayList<>(health.faults());
+        faults.addAll(differences);
+        var self = new Machine(name, edition.text(), offered, takesPasted(), cores, busy, faults, "");
         Instant there = new ServerHeartbeatRegistry(store).heartbeat(self);
         skew = Duration.between(Instant.now(), there);
         beatsInARow = Math.min(beatsInARow + 1, 100);
-        var servers = new ServerHeartbeatRegistry(store)
-                .living().stream()
-                        .filter(each -> each.cores() == 0)
-                        .map(Machine::edition)
-                        .collect(Collectors.toSet());
-        boolean alone = !servers.isEmpty() && !servers.contains(edition.text());
+    }
+
+    private void compareWithServers() {
+        List<Machine> servers = new ServerHeartbeatRegistry(store)
+                .living().stream().filter(each -> each.cores() == 0).toList();
+        toolchains.require(servers.stream()
+                .filter(server -> server.edition().equals(edition.text()))
+                .map(server -> GroupToolchains.of(server.toolchains()))
+                .toList());
+        List<String> before = differences;
+        differences = toolchains.faults();
+        differences.stream().filter(each -> !before.contains(each)).forEach(each -> log.warn("{}", each));
+        if (differences.isEmpty() && !before.isEmpty()) {
+            log.warn("{}'s toolchains match the group's again.", HumanFormat.capitalize(name));
+        }
+
+        Set<String> editions = servers.stream().map(Machine::edition).collect(Collectors.toSet());
+        boolean alone = !editions.isEmpty() && !editions.contains(edition.text());
         if (alone && !mismatched) {
             log.warn(
                     "this worker gets no jobs, because its version or its content differs from the"
                             + " servers': it has edition {}, they have {}",
                     edition.text(),
-                    String.join(" and ", servers));
+                    String.join(" and ", editions));
         }
         mismatched = alone;
     }

@@ -16,6 +16,7 @@ import onsite.app.platform.submissions.Graders;
 import onsite.app.platform.submissions.JudgeJobQueue;
 import onsite.app.platform.submissions.PauseRetryingGrader;
 import onsite.app.platform.submissions.SubmissionEvent;
+import onsite.app.platform.submissions.VerdictFilteringListener;
 import onsite.app.platform.submissions.VerdictOnlyGrader;
 import onsite.catalog.PackageReadResult;
 import onsite.catalog.PastedPackage;
@@ -40,7 +41,8 @@ record JudgingJobAttempt(
         Consumer<SubmissionEvent> steps,
         Runnable leave,
         BooleanSupplier disturbed,
-        WorkerHealth.Job health)
+        WorkerHealth.Job health,
+        WorkerToolchains toolchains)
         implements JudgingListener {
 
     static final int TRIES = 3;
@@ -48,7 +50,7 @@ record JudgingJobAttempt(
     private static final Duration PAUSE = Duration.ofMillis(300);
 
     /// @param failures how many earlier attempts ended without a judgement
-    /// @return false if it has to be judged again, because of a shutdown, a stall or a fault of this machine
+    /// @return false if it has to be judged again, because of a shutdown, a stall, a fault or another toolchain
     boolean run(Graders graders, int failures) {
         try {
             Optional<StoredSubmission> stored =
@@ -109,16 +111,27 @@ record JudgingJobAttempt(
             }
             grader = read.problem().map(graders::grader);
         }
+        var progress = new VerdictFilteringListener(this, _ -> true) {
+            @Override
+            public void accepted(int testsPassed) {
+                if (toolchains.stillAllows(exercise, submission.language())) {
+                    super.accepted(testsPassed);
+                }
+            }
+        };
         return grader.isPresent()
                 ? new PauseRetryingGrader(
                                 VerdictOnlyGrader.ifImported(id, graders.noting(grader.get())), Clock.systemUTC())
-                        .grade(submission, stored.scope(), this)
+                        .grade(submission, stored.scope(), progress)
                 : error(submission, "this exercise no longer exists.");
     }
 
     /// A shutdown may kill the sandboxed program, which looks like a crash. A program starved of CPU looks as if it
-    /// slept. A broken compiler looks like a compile error.
+    /// slept. A broken compiler looks like a compile error. Another release may even accept what the group's rejects.
     private boolean isTrusted(Judgement judgement) throws InterruptedException {
+        if (!toolchains.stillAllows(judgement.exercise(), judgement.language())) {
+            return false;
+        }
         return judgement.verdict() == Verdict.ACCEPTED
                 || (!disturbed.getAsBoolean() && !health.blamesMachine(judgement));
     }

@@ -75,12 +75,10 @@ public final class WorkerCommand implements Callable<Integer> {
     }
 
     private String greeting(JudgeWorker worker, BuildFingerprint edition) {
+        String languages = worker.languages().stream().map(Language::label).collect(Collectors.joining(", "));
         return "Judging %s on %d %s as %s, edition %s (press Ctrl+C to stop)"
                 .formatted(
-                        worker.languages().stream()
-                                .sorted()
-                                .map(Language::label)
-                                .collect(Collectors.joining(", ")),
+                        languages.isEmpty() ? "nothing" : languages,
                         cores,
                         cores == 1 ? "core" : "cores",
                         worker.name(),

@@ -6,9 +6,10 @@
 ///
 /// Start with [JudgeWorker]. It has one [JobPoller] for timed programs and one for the others, and runs each job as a
 /// [JudgingJobAttempt]. [WorkerHealth] decides whether the machine caused a verdict, and which jobs it can still take.
+/// [WorkerToolchains] decides whether its compilers and runtimes are the group's.
 ///
-/// Refuses to run without a sandbox, and never takes a job of another [BuildFingerprint] or in a language that it
-/// lacks.
+/// Refuses to run without a sandbox. Never takes a job of another [BuildFingerprint], or one whose toolchain it lacks
+/// or has in another release.
 @NullMarked
 package onsite.app.group.workers;
 

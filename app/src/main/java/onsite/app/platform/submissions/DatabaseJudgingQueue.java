@@ -74,10 +74,11 @@ final class DatabaseJudgingQueue implements JudgingQueue {
     }
 
     /// @param edition identifies this server's program and content
-    DatabaseJudgingQueue(Store store, String edition, JudgingMetrics metrics, Clock clock) {
+    DatabaseJudgingQueue(Store store, String edition, GroupToolchains toolchains, JudgingMetrics metrics, Clock clock) {
         this.store = store;
         this.jobs = new JudgeJobQueue(store);
-        this.self = new Machine("server " + UUID.randomUUID(), edition, Set.of(), 0, 0, List.of());
+        this.self = new Machine(
+                "server " + UUID.randomUUID(), edition, Set.of(), false, 0, 0, List.of(), toolchains.text());
         this.metrics = metrics;
         this.group = new QueueDepthMetrics(metrics.registry());
         this.clock = clock;
@@ -258,7 +259,9 @@ final class DatabaseJudgingQueue implements JudgingQueue {
         if (looksStranded == 5) { // not at once: after an outage, workers need a moment to return
             log.warn(
                     "submissions are waiting, and no worker can take them: start one that has their"
-                            + " language, and the same version and content as this server (edition {})",
+                            + " language, the group's toolchains ({}), and the same version and content as this"
+                            + " server (edition {})",
+                    self.toolchains(),
                     self.edition());
         }
     }

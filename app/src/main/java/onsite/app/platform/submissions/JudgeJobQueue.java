@@ -63,7 +63,8 @@ public final class JudgeJobQueue {
     private static final String DUE = "clock_timestamp() - interval '1 minute'";
 
     private static final String STRANDED = "not exists (select 1 from machines m where m.edition = jobs.edition"
-            + " and jobs.language = any (string_to_array(m.languages, ' ')) and "
+            + " and jobs.language = any (string_to_array(m.languages, ' '))"
+            + " and (jobs.pasted is null or m.takes_pasted = 1) and "
             + ServerHeartbeatRegistry.ALIVE
             + ")";
 
@@ -74,7 +75,7 @@ public final class JudgeJobQueue {
     }
 
     /// @param ahead how many jobs go first
-    /// @param stranded whether no live worker has its edition and its language
+    /// @param stranded whether no live worker may take it
     public record Job(SubmissionId id, boolean taken, int ahead, Duration age, boolean stranded) {}
 
     private record Imported(PersonId person, String id) {}
@@ -239,10 +240,10 @@ public final class JudgeJobQueue {
                 .list());
     }
 
-    /// Moves jobs to this edition if no server or worker has theirs anymore, as after an upgrade.
+    /// Moves jobs to this edition if no server has theirs anymore and no worker may take them, as after an upgrade.
     public void adopt(String edition) {
-        String living = "select edition from machines m where " + ServerHeartbeatRegistry.ALIVE;
-        String orphaned = " where not picked and edition not in (" + living + ")";
+        String living = "select edition from machines m where m.cores = 0 and " + ServerHeartbeatRegistry.ALIVE;
+        String orphaned = " where not picked and edition not in (" + living + ") and " + STRANDED;
         for (PersonId person :
                 store.list("select distinct person from jobs" + orphaned, (row, _) -> new PersonId(row.getLong(1)))) {
             store.update(person, "update jobs set edition = ?" + orphaned + " and person = ?", edition, person.n());

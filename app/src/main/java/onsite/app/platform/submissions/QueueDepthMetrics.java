@@ -57,7 +57,7 @@ final class QueueDepthMetrics {
                 it -> it.workers().size());
         gauge(
                 "workers.broken",
-                "workers whose toolchain, sandbox or disk is broken",
+                "workers whose toolchain, sandbox or disk is broken, or whose toolchain isn't the group's",
                 it -> it.broken().size());
         gauge("workers.mismatched", "workers with another version or other content", Seen::others);
         gauge("workers.cores", "how many programs the workers can time at once", Seen::cores);

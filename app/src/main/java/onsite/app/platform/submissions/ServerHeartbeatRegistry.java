@@ -28,9 +28,17 @@ public final class ServerHeartbeatRegistry {
     /// @param edition identifies its program and its content
     /// @param cores 0 for a server; a server that judges is a worker, too
     /// @param busy recent utilization of its cores, from 0 to 1
-    /// @param faults a sentence for each broken part that keeps a worker from taking jobs; anyone may read them
+    /// @param faults a sentence for each cause that keeps a worker from taking jobs; anyone may read them
+    /// @param toolchains a server's [GroupToolchains#text]; empty for a worker
     public record Machine(
-            String name, String edition, Set<Language> languages, int cores, double busy, List<String> faults) {
+            String name,
+            String edition,
+            Set<Language> languages,
+            boolean takesPasted,
+            int cores,
+            double busy,
+            List<String> faults,
+            String toolchains) {
         public Machine {
             faults = List.copyOf(faults);
             languages = Set.copyOf(languages);
@@ -41,9 +49,11 @@ public final class ServerHeartbeatRegistry {
     public Instant heartbeat(Machine machine) {
         return store.read(handle -> handle.createQuery("with forgotten as (delete from machines"
                         + " where seen < now() - interval '1 day' and name <> :name)"
-                        + " insert into machines (name, edition, languages, cores, busy, faults, seen)"
-                        + " values (:name, :edition, :languages, :cores, :busy, :faults, now())"
+                        + " insert into machines"
+                        + " (name, edition, languages, takes_pasted, cores, busy, faults, toolchains, seen) values"
+                        + " (:name, :edition, :languages, :pasted, :cores, :busy, :faults, :toolchains, now())"
                         + " on conflict (name) do update set seen = excluded.seen,"
+                        + " takes_pasted = excluded.takes_pasted,"
                         + " busy = excluded.busy, languages = excluded.languages, faults = excluded.faults"
                         + " returning seen")
                 .bind("name", machine.name())
@@ -51,6 +61,8 @@ public final class ServerHeartbeatRegistry {
                 .bind(
                         "languages",
                         machine.languages().stream().map(Language::id).collect(Collectors.joining(" ")))
+                .bind("pasted", machine.takesPasted() ? 1 : 0)
+                .bind("toolchains", machine.toolchains())
                 .bind("cores", machine.cores())
                 .bind("busy", machine.busy())
                 .bind("faults", String.join("\n", machine.faults()))
@@ -64,14 +76,17 @@ public final class ServerHeartbeatRegistry {
 
     public List<Machine> living() {
         return store.list(
-                "select name, edition, languages, cores, busy, faults from machines m where " + ALIVE,
+                "select name, edition, languages, takes_pasted, cores, busy, faults, toolchains from machines m where "
+                        + ALIVE,
                 (row, _) -> new Machine(
                         row.getString(1),
                         row.getString(2),
                         languages(row.getString(3)),
-                        row.getInt(4),
-                        row.getDouble(5),
-                        row.getString(6).lines().toList()));
+                        row.getInt(4) == 1,
+                        row.getInt(5),
+                        row.getDouble(6),
+                        row.getString(7).lines().toList(),
+                        row.getString(8)));
     }
 
     private static Set<Language> languages(String ids) {

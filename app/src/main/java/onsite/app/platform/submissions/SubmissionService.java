@@ -74,10 +74,11 @@ public final class SubmissionService implements AutoCloseable {
             BooleanSupplier mayRun,
             Store store,
             String edition,
+            GroupToolchains toolchains,
             JudgingMetrics metrics,
             Clock clock,
             RandomGenerator random) {
-        var queue = new DatabaseJudgingQueue(store, edition, metrics, clock);
+        var queue = new DatabaseJudgingQueue(store, edition, toolchains, metrics, clock);
         return new SubmissionService(graders, mayRun, store.submissions(), queue, metrics, clock, random);
     }
 

@@ -7,12 +7,12 @@ import onsite.exercise.Judgement;
 import onsite.exercise.JudgingListener;
 
 /// Forwards every step, but only the verdicts that pass a filter.
-class VerdictFilteringListener implements JudgingListener {
+public class VerdictFilteringListener implements JudgingListener {
     private final JudgingListener progress;
     private final Predicate<Judgement> filter;
     private Optional<Judgement> announced = Optional.empty();
 
-    VerdictFilteringListener(JudgingListener progress, Predicate<Judgement> filter) {
+    public VerdictFilteringListener(JudgingListener progress, Predicate<Judgement> filter) {
         this.progress = progress;
         this.filter = filter;
     }

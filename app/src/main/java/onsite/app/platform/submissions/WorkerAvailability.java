@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import onsite.app.platform.submissions.ServerHeartbeatRegistry.Machine;
 import onsite.exercise.Language;
+import onsite.exercise.Submission;
 import onsite.exercise.text.HumanFormat;
 
 /// The running workers that can take a group server's jobs, as of its last poll.
@@ -17,6 +18,12 @@ public record WorkerAvailability(List<Machine> workers, List<String> faults, boo
 
     public boolean canJudge(Language language) {
         return workers.stream().anyMatch(worker -> worker.languages().contains(language));
+    }
+
+    public boolean canJudge(Submission submission) {
+        return workers.stream()
+                .filter(worker -> worker.takesPasted() || !submission.exercise().isPasted())
+                .anyMatch(worker -> worker.languages().contains(submission.language()));
     }
 
     /// Empty if the database answers, and Java, Python and Go each have a worker.

@@ -2,6 +2,7 @@ package onsite.app.group.workers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.net.http.HttpClient;
@@ -11,6 +12,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -19,8 +21,13 @@ import onsite.app.ApiClient;
 import onsite.app.ServerProcess;
 import onsite.app.TestContent;
 import onsite.app.TestGroup;
+import onsite.app.platform.store.SubmissionId;
+import onsite.app.platform.submissions.JudgeJobQueue;
 import onsite.app.platform.submissions.ServerHeartbeatRegistry;
 import onsite.app.platform.web.Role;
+import onsite.exercise.Judgement;
+import onsite.exercise.Verdict;
+import onsite.runner.sandbox.ExecutableFinder;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -171,6 +178,64 @@ class GroupJudgingTest {
                 worker.waitFor();
             }
             assertThat(new ServerHeartbeatRegistry(group.store()).living()).allMatch(each -> each.cores() == 0);
+        }
+    }
+
+    /// The wrapper reports the next feature release, because Onsite accepts no older one.
+    @Tag("long")
+    @Test
+    void aWorkerWithAnotherPythonLeavesPythonToTheOthersAndHealthSaysWhy() throws Exception {
+        Path wrapper = Files.writeString(folder.resolve("python3"), """
+                #!/bin/sh
+                '%s' "$@" | sed '1s/^3[.]15[.].*/3.16.2/'
+                """.formatted(ExecutableFinder.find("python3").orElseThrow()));
+        assertThat(wrapper.toFile().setExecutable(true)).isTrue();
+        Path log = folder.resolve("newer.log");
+        var workers = new ArrayList<Process>();
+        try (var group = serverThatDoesntJudge()) {
+            List<String> path = List.of("env", "PATH=" + folder + ":" + System.getenv("PATH"));
+            workers.add(ServerProcess.command(
+                            folder.resolve("newer"), path, List.of(), "worker", "--database", group.asWorker())
+                    .redirectError(log.toFile())
+                    .start());
+            assertThat(workers.getFirst().inputReader().readLine()).startsWith("Judging Java, Go");
+
+            JsonNode health = ApiClient.json(group.nobody().get("/health"));
+            while (!health.has("faults")) {
+                Thread.sleep(50);
+                health = ApiClient.json(group.nobody().get("/health"));
+            }
+            assertThat(health.path("faults")).hasSize(1);
+            String fault = health.path("faults").path(0).asText();
+            assertThat(fault.replaceFirst("^Worker \\w{8} ", ""))
+                    .isEqualTo("takes no Python jobs, because it has Python 3.16 and the group uses Python 3.15:"
+                            + " restart it with Python 3.15, or put Python 3.16 in every server's ONSITE_TOOLCHAINS.");
+            assertThat(log).content().containsOnlyOnce(fault);
+
+            ApiClient ada = group.signedIn("Ada");
+            var python = files("problems/two-sum/submissions/accepted", "solution.py");
+            String body = new ObjectMapper()
+                    .writeValueAsString(Map.of("problem", "two-sum", "language", "python", "files", python));
+            JsonNode waiting = ApiClient.json(ada.post("/api/v1/submissions?wait=false", body));
+            assertThat(waiting.path("noWorker").asBoolean()).isTrue();
+            var java = files("problems/two-sum/submissions/accepted", "Solution.java");
+            assertThat(verdict(ada, "two-sum", "java", java)).isEqualTo("AC");
+            var id = new SubmissionId(waiting.path("id").asText());
+            assertThat(new JudgeJobQueue(group.store()).all())
+                    .anyMatch(job -> job.id().equals(id) && job.stranded() && !job.taken());
+
+            workers.add(worker(group).start());
+            while (new JudgeJobQueue(group.store()).has(id)) {
+                Thread.sleep(50);
+            }
+            assertThat(group.store().submissions().find(id).orElseThrow().judgement())
+                    .map(Judgement::verdict)
+                    .hasValue(Verdict.ACCEPTED);
+        } finally {
+            for (Process worker : workers) {
+                worker.destroy();
+                worker.waitFor();
+            }
         }
     }
 

@@ -15,10 +15,12 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -32,6 +34,7 @@ import onsite.app.platform.store.PersonId;
 import onsite.app.platform.store.Store;
 import onsite.app.platform.store.StoreException;
 import onsite.app.platform.store.SubmissionId;
+import onsite.app.platform.submissions.GroupToolchains;
 import onsite.app.platform.submissions.JudgeJobQueue;
 import onsite.app.platform.submissions.JudgeJobQueue.Job;
 import onsite.app.platform.submissions.JudgingMetrics;
@@ -71,6 +74,8 @@ class JudgeWorkerTest {
     private final PersonId ben = store.person("Ben", Instant.EPOCH);
     private final MovedClock clock = new MovedClock();
     private WorkerHealth.Check machine = _ -> MachineCheck.Result.WORKS;
+    private final Map<Language, Set<String>> releases = new ConcurrentHashMap<>(
+            Map.of(Language.JAVA, Set.of("JDK 25"), Language.PYTHON, Set.of("Python 3.15")));
     private SubmissionService server;
 
     private record Run(String source, JudgingListener progress, BlockingQueue<Judgement> result) {
@@ -104,11 +109,16 @@ class JudgeWorkerTest {
     }
 
     private SubmissionService server(String edition) {
+        return server(edition, "");
+    }
+
+    private SubmissionService server(String edition, String toolchains) {
         return keep(SubmissionService.ofGroup(
                 TestGraders.of(_ -> Optional.of(waiting)),
                 () -> true,
                 store,
                 edition,
+                GroupToolchains.of(toolchains),
                 new JudgingMetrics(new SimpleMeterRegistry()),
                 Clock.systemUTC(),
                 new SecureRandom()));
@@ -125,6 +135,7 @@ class JudgeWorkerTest {
                         BuildFingerprint.of(content),
                         Set.of(Language.JAVA),
                         machine,
+                        language -> releases.getOrDefault(language, Set.of()),
                         1,
                         clock)
                 .start());
@@ -239,6 +250,64 @@ class JudgeWorkerTest {
         }
         assertThat(server.workers().orElseThrow().warning())
                 .hasValue("Submissions in Python and Go have to wait: no worker can judge them.");
+    }
+
+    @Test
+    @Tag("long")
+    void anUpgradeDuringAJobVoidsEvenAcceptedUntilTheWorkerHasTheGroupsToolchainAgain() throws Exception {
+        worker();
+        SubmissionId id = submit(ada, "needs JDK 26");
+        var heard = new LinkedBlockingQueue<SubmissionEvent>();
+        server.listen(id, heard::add);
+        Run run = runs.take();
+
+        releases.put(Language.JAVA, Set.of("JDK 26"));
+        run.progress().accepted(9);
+        run.progress().explaining(Judgements.accepted());
+        run.end(Judgements.accepted());
+
+        SubmissionEvent event = heard.take();
+        while (!(event instanceof SubmissionEvent.Queued queued && queued.noWorker())) {
+            assertThat(event).isInstanceOfAny(SubmissionEvent.Queued.class, SubmissionEvent.Compiling.class);
+            event = heard.take();
+        }
+        assertThat(runs).isEmpty();
+
+        releases.put(Language.JAVA, Set.of("JDK 25"));
+        runs.take().end(Judgements.wrong());
+        assertThat(verdict(id)).isEqualTo(Verdict.WRONG_ANSWER);
+    }
+
+    @Test
+    @Tag("long")
+    void aWorkerWaitsForAServerAndThenFollowsItsToolchains() throws Exception {
+        releases.put(Language.JAVA, Set.of("JDK 26"));
+        SubmissionId id = submit(ada, "patient");
+        server.close();
+        worker();
+        assertThat(new JudgeJobQueue(store).all()).singleElement().matches(job -> job.stranded() && !job.taken());
+
+        server = server(BuildFingerprint.of(content).text(), "JDK 26");
+        assertThat(accept()).isEqualTo("patient");
+        assertThat(verdict(id)).isEqualTo(Verdict.ACCEPTED);
+    }
+
+    @Test
+    void aPastedProblemIsStrandedWithoutTheGroupsPythonAndAnOldWorkerDoesntHoldItBack() throws Exception {
+        releases.put(Language.PYTHON, Set.of("Python 3.16"));
+        SubmissionId pasted = submit(ada, "pasted");
+        sql(url, "update jobs set pasted = '{}'");
+        SubmissionId builtIn = submit(ben, "built in");
+        worker();
+
+        assertThat(accept()).isEqualTo("built in");
+        assertThat(verdict(builtIn)).isEqualTo(Verdict.ACCEPTED);
+        assertThat(new JudgeJobQueue(store).all()).singleElement().matches(job -> job.stranded() && !job.taken());
+
+        server.close();
+        new JudgeJobQueue(store).adopt("newer");
+        assertThat(store.value(String.class, "select edition from jobs where task_instance = ?", pasted))
+                .hasValue("newer");
     }
 
     @Test
@@ -459,6 +528,7 @@ class JudgeWorkerTest {
                         BuildFingerprint.of(content),
                         Set.of(Language.JAVA),
                         machine,
+                        _ -> Set.of(),
                         2,
                         clock)
                 .start());

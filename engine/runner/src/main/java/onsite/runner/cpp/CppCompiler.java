@@ -131,8 +131,17 @@ record CppCompiler(
 
     /// On Linux, clang usually borrows GCC's library.
     private boolean isRecent() {
-        int major = Integer.parseInt(version.split("\\.", 2)[0]);
-        return major >= (isClang ? OLDEST_CLANG : OLDEST_GCC) && (!library.isGnu() || library.major() >= OLDEST_GCC);
+        return major() >= (isClang ? OLDEST_CLANG : OLDEST_GCC) && (!library.isGnu() || library.major() >= OLDEST_GCC);
+    }
+
+    private int major() {
+        return Integer.parseInt(version.split("\\.", 2)[0]);
+    }
+
+    /// Such as `g++ 16` or `clang 22 with libc++ 22`. Leaves out the library only if it's GCC's own.
+    String release() {
+        boolean isPlainGcc = !isClang && library.equals(new Library(true, major()));
+        return (isClang ? "clang " : "g++ ") + major() + (isPlainGcc ? "" : " with " + library);
     }
 
     /// Such as `g++ 16.2.0`.

@@ -88,6 +88,11 @@ final class CppSupport implements Installation {
     }
 
     @Override
+    public String release() {
+        return compiler.release();
+    }
+
+    @Override
     public List<Path> files() throws IOException {
         var files = new ArrayList<>(verdictBuild.inputs());
         files.addAll(verdictBuild.linkerInputs());

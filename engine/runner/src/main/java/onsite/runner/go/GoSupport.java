@@ -46,6 +46,11 @@ final class GoSupport implements Installation {
     }
 
     @Override
+    public String release() {
+        return "Go " + release.major() + "." + release.minor();
+    }
+
+    @Override
     public List<Path> files() {
         var files = new ArrayList<>(
                 List.of(release.root().resolve("bin/go"), go.folder().resolve("harness.a")));

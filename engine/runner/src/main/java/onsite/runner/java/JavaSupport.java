@@ -1,6 +1,7 @@
 package onsite.runner.java;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,7 @@ import onsite.runner.language.Toolchain;
 /// Java: compiled by a warm javac, and run in a prestarted JVM.
 final class JavaSupport implements Installation {
     private static final Pattern PACKAGE = Pattern.compile("\\bpackage\\s++[^;{}]{1,1000}+;");
+    private static final Pattern FEATURE = Pattern.compile("JAVA_VERSION=\"(\\d+)");
 
     private final LanguageHost host;
     private final JavaToolchain jdk;
@@ -50,6 +52,17 @@ final class JavaSupport implements Installation {
     @Override
     public String name() {
         return "JDK " + Runtime.version() + " at " + jdk.home();
+    }
+
+    /// Asks the disk, because the JDK there may have been replaced since this JVM started.
+    @Override
+    public String release() {
+        try {
+            Matcher feature = FEATURE.matcher(Files.readString(jdk.home().resolve("release")));
+            return "JDK " + (feature.find() ? feature.group(1) : Runtime.version().feature());
+        } catch (IOException _) {
+            return "JDK " + Runtime.version().feature();
+        }
     }
 
     @Override

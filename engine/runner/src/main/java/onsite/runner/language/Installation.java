@@ -11,6 +11,9 @@ public interface Installation extends LanguageSupport {
     /// Tells it from the language's other installations, such as `Python 3.15.1 at /usr/bin/python3.15`.
     String name();
 
+    /// Its feature release, such as `Python 3.15`. Installations that differ only in bug fixes have the same one.
+    String release();
+
     /// The files that it depends on, with Onsite's harness. When one changes, it's tested again.
     List<Path> files() throws IOException;
 

@@ -67,8 +67,12 @@ final class NodeSupport implements Installation {
 
     /// @param program the real one: `node` on the PATH may be a version manager's shim
     private record Node(String version, Path program) {
+        int major() {
+            return Integer.parseInt(version.split("\\.", 2)[0]);
+        }
+
         boolean isRecent() {
-            return Integer.parseInt(version.split("\\.", 2)[0]) >= OLDEST_MAJOR;
+            return major() >= OLDEST_MAJOR;
         }
 
         String name() {
@@ -116,6 +120,11 @@ final class NodeSupport implements Installation {
     @Override
     public String name() {
         return node.name();
+    }
+
+    @Override
+    public String release() {
+        return "Node " + node.major();
     }
 
     @Override

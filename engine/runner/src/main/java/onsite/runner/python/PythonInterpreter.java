@@ -51,6 +51,12 @@ record PythonInterpreter(String version, Path program, Path library, String magi
         return Integer.parseInt(version.split("\\.")[1]) >= OLDEST_MINOR;
     }
 
+    /// Such as `Python 3.15`, or `Python 3.15t` for a free-threaded build.
+    String release() {
+        String feature = version.substring(0, version.lastIndexOf('.'));
+        return "Python " + feature + (library.endsWith("python" + feature + "t") ? "t" : "");
+    }
+
     String name() {
         return "Python " + version + " at " + program;
     }

@@ -173,6 +173,11 @@ final class PythonSupport implements Installation {
     }
 
     @Override
+    public String release() {
+        return python.release();
+    }
+
+    @Override
     public List<Path> files() throws IOException {
         var files = new ArrayList<>(FileFingerprint.entriesOf(python.library()));
         files.removeIf(file -> UNRELATED.contains(String.valueOf(file.getFileName())));

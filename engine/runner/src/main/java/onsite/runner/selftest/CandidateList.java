@@ -17,7 +17,7 @@ final class CandidateList implements AutoCloseable {
     private final LanguageDefinition definition;
     private final Lazy<Optional<LanguageHost>> fallback;
     private final VersionQueries queries = new VersionQueries();
-    private final List<Candidate> found = new CopyOnWriteArrayList<>();
+    private final List<InstallationCandidate> found = new CopyOnWriteArrayList<>();
 
     private LanguageHost host;
     private boolean isInFallback;
@@ -30,13 +30,13 @@ final class CandidateList implements AutoCloseable {
     }
 
     /// @return empty past the end
-    synchronized Optional<Candidate> get(int index) {
+    synchronized Optional<InstallationCandidate> get(int index) {
         if (unread == null) {
             unread = definition.installations(host, queries).iterator();
         }
         while (index >= found.size()) {
             if (unread.hasNext()) {
-                found.add(new Candidate(unread.next(), host));
+                found.add(new InstallationCandidate(unread.next(), host));
             } else if (isInFallback
                     || found.isEmpty()
                     || fallback.getUnchecked().isEmpty()) {
@@ -56,7 +56,7 @@ final class CandidateList implements AutoCloseable {
     }
 
     boolean hasChanged() {
-        return found.stream().anyMatch(Candidate::hasChanged);
+        return found.stream().anyMatch(InstallationCandidate::hasChanged);
     }
 
     @Override

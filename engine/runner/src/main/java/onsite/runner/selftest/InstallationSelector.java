@@ -1,17 +1,21 @@
 package onsite.runner.selftest;
 
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import onsite.runner.language.Installation;
 import onsite.runner.language.LanguageDefinition;
 import onsite.runner.language.LanguageHost;
 import onsite.runner.language.Lazy;
 import onsite.runner.language.Toolchain;
+import onsite.runner.language.VersionQueries;
 import onsite.runner.sandbox.OutsideSignals;
 
 /// Selects the first installation of a runtime that passes a [SelfTest], and selects again when its files change.
@@ -36,7 +40,8 @@ public final class InstallationSelector implements AutoCloseable {
     /// @param working empty if every candidate failed
     /// @param failures a sentence for each compiler or interpreter that failed
     /// @param whyNotTerminals a sentence, if `working` isn't the version that the terminal uses
-    record Selection(Optional<Candidate> working, List<String> failures, Optional<String> whyNotTerminals) {}
+    record Selection(
+            Optional<InstallationCandidate> working, List<String> failures, Optional<String> whyNotTerminals) {}
 
     /// @param fallback the next best sandbox, which is opened only if it's needed
     public InstallationSelector(
@@ -49,7 +54,7 @@ public final class InstallationSelector implements AutoCloseable {
     }
 
     /// The installation that's tried first; empty if there's none. Tests nothing.
-    Optional<Candidate> first() {
+    Optional<InstallationCandidate> first() {
         return candidates.get(0);
     }
 
@@ -71,6 +76,24 @@ public final class InstallationSelector implements AutoCloseable {
     /// The last selection, if there was one. Tests nothing.
     Optional<Selection> latest(SelfTest test) {
         return Optional.ofNullable(selections.get(test));
+    }
+
+    /// The [releases][Installation#release] that code would run on now. There can be several, because each test has its
+    /// own selection. Tests and selects nothing, and starts a process only if files have changed.
+    Set<String> releases() {
+        List<InstallationCandidate> selected = selections.values().stream()
+                .flatMap(selection -> selection.working().stream())
+                .distinct()
+                .toList();
+        var releases = new HashSet<String>();
+        for (InstallationCandidate candidate : selected.isEmpty() ? first().stream().toList() : selected) {
+            candidate.watch();
+            Optional<Installation> current = candidate.hasChanged()
+                    ? definition.installations(best, new VersionQueries()).findFirst()
+                    : Optional.of(candidate.installation);
+            current.map(Installation::release).ifPresent(releases::add);
+        }
+        return releases;
     }
 
     /// Runs the test only where it has no valid result. If every candidate failed last time, it tries them again.
@@ -124,9 +147,9 @@ public final class InstallationSelector implements AutoCloseable {
         var failures = new LinkedHashMap<Toolchain, String>();
         boolean recalledFailure = false;
         for (int i = 0; candidates.get(i).isPresent(); i++) {
-            Candidate candidate = candidates.get(i).orElseThrow();
-            Optional<Candidate.Result> recalled = recalls ? candidate.recall(test) : Optional.empty();
-            Candidate.Result result = recalled.isPresent() ? recalled.get() : runAndStore(candidate, test);
+            InstallationCandidate candidate = candidates.get(i).orElseThrow();
+            Optional<InstallationCandidate.Result> recalled = recalls ? candidate.recall(test) : Optional.empty();
+            InstallationCandidate.Result result = recalled.isPresent() ? recalled.get() : runAndStore(candidate, test);
             if (result.passed()) {
                 return new Selection(
                         Optional.of(candidate), List.copyOf(failures.values()), whyNotTerminals(candidate, failures));
@@ -147,15 +170,16 @@ public final class InstallationSelector implements AutoCloseable {
     }
 
     /// Another linker or sandbox is still the same version.
-    private Optional<String> whyNotTerminals(Candidate working, Map<Toolchain, String> failures) {
+    private Optional<String> whyNotTerminals(InstallationCandidate working, Map<Toolchain, String> failures) {
         Toolchain first = first().orElseThrow().installation.toolchain();
         boolean isSame = first.version().equals(working.installation.toolchain().version());
         return candidates.queries().firstRejection().or(() -> Optional.ofNullable(isSame ? null : failures.get(first)));
     }
 
-    private Candidate.Result runAndStore(Candidate candidate, SelfTest test) throws IOException, InterruptedException {
+    private InstallationCandidate.Result runAndStore(InstallationCandidate candidate, SelfTest test)
+            throws IOException, InterruptedException {
         long deaths = OutsideSignals.deathsSoFar();
-        Candidate.Result result = candidate.run(test);
+        InstallationCandidate.Result result = candidate.run(test);
         if (!result.passed() && !closed && OutsideSignals.deathsSoFar() != deaths) {
             result = candidate.run(test);
         }
@@ -166,7 +190,7 @@ public final class InstallationSelector implements AutoCloseable {
         return result;
     }
 
-    boolean isInFallback(Candidate candidate) {
+    boolean isInFallback(InstallationCandidate candidate) {
         return !candidate.host.equals(best);
     }
 

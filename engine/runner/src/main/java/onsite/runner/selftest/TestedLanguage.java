@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
@@ -26,7 +27,7 @@ public record TestedLanguage(Language language, InstallationSelector selector) i
     /// Describes the installation in use, or before any test, the first one found. Runs no test, so pages may ask.
     @Override
     public Toolchain toolchain() {
-        Optional<Candidate> shown = inUse().or(selector::first);
+        Optional<InstallationCandidate> shown = inUse().or(selector::first);
         if (shown.isEmpty()) {
             boolean isBroken = !selector.unusable().isEmpty();
             return new Toolchain(
@@ -48,7 +49,7 @@ public record TestedLanguage(Language language, InstallationSelector selector) i
         var remarks = new ArrayList<>(selection.whyNotTerminals().stream().toList());
         remarks.addAll(selection.failures());
         if (!remarks.isEmpty() && selection.working().isPresent()) {
-            Candidate working = selection.working().get();
+            InstallationCandidate working = selection.working().get();
             String sandbox = selector.isInFallback(working) ? " under Landlock" : "";
             remarks.add("Onsite falls back to " + working.installation.name() + sandbox + ".");
         }
@@ -83,11 +84,16 @@ public record TestedLanguage(Language language, InstallationSelector selector) i
         return selector.latest(new SelfTest(language, capability));
     }
 
-    private Optional<Candidate> inUse() {
+    private Optional<InstallationCandidate> inUse() {
         return Capability.of(language).stream()
                 .flatMap(capability -> latest(capability).stream())
                 .flatMap(selection -> selection.working().stream())
                 .findFirst();
+    }
+
+    /// The feature releases that code would run on now, such as `Python 3.15`. Notices an upgrade, and runs no test.
+    public Set<String> releases() {
+        return selector.releases();
     }
 
     /// The host of the installation in use; empty until one has passed a test.
@@ -112,11 +118,11 @@ public record TestedLanguage(Language language, InstallationSelector selector) i
 
     /// A sentence about damage to the installation in use that its self-tests can't see.
     public Optional<String> hiddenDamage() throws InterruptedException {
-        Optional<Candidate> working = inUse();
+        Optional<InstallationCandidate> working = inUse();
         return working.isPresent() ? working.get().installation.hiddenDamage() : Optional.empty();
     }
 
-    private Candidate require(Capability capability) throws IOException, InterruptedException {
+    private InstallationCandidate require(Capability capability) throws IOException, InterruptedException {
         InstallationSelector.Selection selection = selector.select(new SelfTest(language, capability));
         if (selection.working().isPresent()) {
             return selection.working().get();
@@ -159,7 +165,7 @@ public record TestedLanguage(Language language, InstallationSelector selector) i
         if (selector.first().isEmpty()) {
             return;
         }
-        Optional<Candidate> working =
+        Optional<InstallationCandidate> working =
                 selector.select(new SelfTest(language, Capability.SOLUTIONS)).working();
         if (working.isPresent()) {
             working.get().installation.warmUp();
@@ -183,7 +189,7 @@ public record TestedLanguage(Language language, InstallationSelector selector) i
         public Compilation<StdioProgram> build(
                 SortedMap<String, String> files, Optional<String> entry, long memoryBytes)
                 throws IOException, InterruptedException {
-            Candidate working = tested.require(capability);
+            InstallationCandidate working = tested.require(capability);
             StdioLanguage builder = working.installation.stdio(capability == Capability.NETWORKING);
             Compilation<StdioProgram> built = builder.build(files, entry, memoryBytes);
             return built instanceof Compilation.Done(StdioProgram program)

@@ -126,6 +126,26 @@ class BrokenPythonTest {
     }
 
     @Test
+    void anUpgradeIsNoticedWhetherOrNotTheOldReleaseHasRunCode() throws Exception {
+        try (TestedLanguage unused = python(copy);
+                TestedLanguage used = python(copy)) {
+            var _ = used.current();
+            assertThat(unused.releases()).containsExactly("Python 3.15");
+            assertThat(used.releases()).containsExactly("Python 3.15");
+
+            Path upgrade = Files.writeString(folder.resolve("upgrade"), """
+                    #!/bin/sh
+                    '%s' "$@" | sed '1s/.*/3.16.0/'
+                    """.formatted(original.program()));
+            assertThat(upgrade.toFile().setExecutable(true)).isTrue();
+            Files.move(upgrade, copy, StandardCopyOption.REPLACE_EXISTING);
+
+            assertThat(unused.releases()).containsExactly("Python 3.16");
+            assertThat(used.releases()).containsExactly("Python 3.16");
+        }
+    }
+
+    @Test
     void damageAfterAPassIsNoticedAndSoIsTheRepair() throws Exception {
         try (TestedLanguage python = python(copy)) {
             LanguageSupport first = python.current();

@@ -18,7 +18,7 @@ import onsite.runner.sandbox.HostFailure;
 
 /// An installation, and what its self-tests showed. The results are kept on disk for as long as its files stay the
 /// same, so that a command doesn't repeat them at every start.
-final class Candidate {
+final class InstallationCandidate {
     private static final Pattern ERROR_LINE = Pattern.compile("^\\S*(?:Error|Exception)\\b.*: ");
     private static final int CAUSE_CHARACTERS_MAX = 400;
 
@@ -40,9 +40,20 @@ final class Candidate {
         }
     }
 
-    Candidate(Installation installation, LanguageHost host) {
+    InstallationCandidate(Installation installation, LanguageHost host) {
         this.installation = installation;
         this.host = host;
+    }
+
+    /// Lets [#hasChanged] notice a change before the first result, too.
+    void watch() {
+        try {
+            if (snapshot.files().isEmpty()) {
+                snapshot = Snapshot.of(installation.files());
+            }
+        } catch (IOException | UncheckedIOException _) {
+            // The next call tries again, and its self-test reports the cause.
+        }
     }
 
     /// Whether its files have changed since its last result.
