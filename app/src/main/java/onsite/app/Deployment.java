@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 import onsite.app.exercises.incident.RunningShopRegistry;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.PerPersonCache;
+import onsite.app.platform.context.SubjectSource;
 import onsite.app.platform.html.Html;
 import onsite.app.platform.modelclient.LanguageModelSettings;
 import onsite.app.platform.practice.PracticeHistory;
@@ -45,7 +46,9 @@ sealed interface Deployment permits LocalDeployment, GroupDeployment {
     PersonId person(Context request);
 
     /// Deployment-specific routes, which are registered before all others.
-    List<Routes> routes(AppContext app);
+    ///
+    /// @param rounds finds finished mock rounds
+    List<Routes> routes(AppContext app, SubjectSource rounds);
 
     /// The part of Today that shows what teachers assigned.
     default Function<Context, Html> assigned(AppContext app) {

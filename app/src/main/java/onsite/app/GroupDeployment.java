@@ -17,15 +17,20 @@ import onsite.app.exercises.incident.RunningShopRegistry;
 import onsite.app.group.people.AuthRoutes;
 import onsite.app.group.people.GroupModelPages;
 import onsite.app.group.people.InvitationService;
+import onsite.app.group.sharing.SharedWorkLoader;
+import onsite.app.group.sharing.SharedWorkPages;
 import onsite.app.group.teaching.AssignmentPages;
 import onsite.app.group.teaching.CompletionPages;
 import onsite.app.group.teaching.DueAssignments;
+import onsite.app.group.teaching.MistakeFinder;
+import onsite.app.group.teaching.StuckPages;
 import onsite.app.group.teaching.TeacherPages;
 import onsite.app.group.workers.BuildFingerprint;
 import onsite.app.group.workers.EmbeddedWorker;
 import onsite.app.group.workers.JudgeWorker;
 import onsite.app.platform.command.CommandContext;
 import onsite.app.platform.context.AppContext;
+import onsite.app.platform.context.SubjectSource;
 import onsite.app.platform.html.Html;
 import onsite.app.platform.modelclient.LanguageModelSettings;
 import onsite.app.platform.registry.AssignedExercise;
@@ -96,10 +101,13 @@ record GroupDeployment(CommandContext context, GroupSettings settings, int port)
     }
 
     @Override
-    public List<Routes> routes(AppContext app) {
+    public List<Routes> routes(AppContext app, SubjectSource rounds) {
+        var mistakes = new MistakeFinder(app);
         return List.of(
                 new AuthRoutes(app, settings.group(), settings.provider()),
-                new TeacherPages(app),
+                new TeacherPages(app, mistakes),
+                new SharedWorkPages(app, new SharedWorkLoader(app, context.features(), rounds)),
+                new StuckPages(app, mistakes), // after the fixed paths under /teaching, which its {n} would match
                 new GroupModelPages(app),
                 new CompletionPages(app),
                 new AssignmentPages(app));

@@ -8,6 +8,7 @@ import onsite.app.exercises.assisted.AssistedEntries;
 import onsite.app.exercises.codereview.ChangeSessionType;
 import onsite.app.exercises.incident.ShiftEntries;
 import onsite.app.exercises.systemdesign.DesignEntries;
+import onsite.app.group.sharing.Comment;
 import onsite.app.interview.loops.KeptDecision;
 import onsite.app.interview.mock.CodeSnapshots;
 import onsite.app.platform.answers.StoryEntries;
@@ -60,6 +61,7 @@ public final class JournalKinds implements JournalSchema {
                 CardPicture.KIND,
                 ChangeSessionType.KIND,
                 CodeSnapshots.KIND,
+                Comment.KIND,
                 CustomCard.KIND,
                 CustomExercise.KIND,
                 DailyTodoList.KIND,

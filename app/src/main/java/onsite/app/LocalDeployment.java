@@ -18,6 +18,7 @@ import onsite.app.platform.command.CommandContext;
 import onsite.app.platform.command.RunningServerInfo;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.PerPersonCache;
+import onsite.app.platform.context.SubjectSource;
 import onsite.app.platform.modelclient.LanguageModelSettings;
 import onsite.app.platform.practice.PracticeHistory;
 import onsite.app.platform.store.DataFolder;
@@ -83,7 +84,7 @@ record LocalDeployment(CommandContext context, DataFolder home, int port) implem
     }
 
     @Override
-    public List<Routes> routes(AppContext app) {
+    public List<Routes> routes(AppContext app, SubjectSource rounds) {
         return List.of();
     }
 

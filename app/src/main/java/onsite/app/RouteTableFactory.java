@@ -227,7 +227,7 @@ record RouteTableFactory(
             PerPersonCache<TodaysList> lists) {
         Function<Context, Html> assigned = deployment.assigned(app);
 
-        List<Routes> routes = new ArrayList<>(deployment.routes(app));
+        List<Routes> routes = new ArrayList<>(deployment.routes(app, debriefs.subjects()));
         routes.addAll(List.of(
                 new JournalFilter(store),
                 new RepeatedForms(app.clock()),

@@ -72,7 +72,10 @@ final class ClusterLoadBench {
         try (var cluster = new Cluster(options, folder)) {
             Runtime.getRuntime().addShutdownHook(new Thread(cluster::close));
             cluster.start();
-            whole = new ClusterLoadBench(options, cluster, solutions).measure();
+            if (options.teaching()) {
+                new AssignmentPageBench(cluster, root.resolve("content/problems")).run(options.people());
+            }
+            whole = options.teaching() || new ClusterLoadBench(options, cluster, solutions).measure();
         }
         if (whole) {
             Folders.delete(folder);

@@ -13,6 +13,7 @@ import java.util.Optional;
 /// @param rate submissions per person per minute
 /// @param cores of each worker
 /// @param problems how many different ones people work on
+/// @param teaching whether to time an assignment's page, instead of the load
 /// @param launcher starts Onsite
 /// @param cgroup the folder of a control group for the workers
 record LoadTestOptions(
@@ -23,6 +24,7 @@ record LoadTestOptions(
         double rate,
         int problems,
         boolean kills,
+        boolean teaching,
         Path launcher,
         Optional<Path> cgroup) {
 
@@ -47,17 +49,15 @@ record LoadTestOptions(
                 "",
                 "launcher",
                 root.resolve("onsite").toString()));
+        all.put("teaching", "no");
         for (String word : words) {
             String[] parts = word.split("=", 2);
             if (parts.length < 2 || all.replace(parts[0], parts[1]) == null) {
                 throw new IllegalArgumentException("'"
                         + word
                         + "' isn't one of minutes=, people=, workers=, cores=, rate=,"
-                        + " problems=, kills=, cgroup= and launcher=.");
+                        + " problems=, kills=, teaching=, cgroup= and launcher=.");
             }
-        }
-        if (!all.getOrDefault("kills", "").matches("yes|no")) {
-            throw new IllegalArgumentException("kills= takes yes or no.");
         }
         Optional<Path> cgroup = Optional.ofNullable(all.get("cgroup"))
                 .filter(name -> !name.isEmpty())
@@ -72,9 +72,17 @@ record LoadTestOptions(
                 (int) Math.ceil(number(all, "cores")),
                 number(all, "rate"),
                 (int) Math.ceil(number(all, "problems")),
-                "yes".equals(all.get("kills")),
+                isYes(all, "kills"),
+                isYes(all, "teaching"),
                 Path.of(all.getOrDefault("launcher", "")),
                 cgroup);
+    }
+
+    private static boolean isYes(Map<String, String> all, String name) {
+        if (!all.getOrDefault(name, "").matches("yes|no")) {
+            throw new IllegalArgumentException(name + "= takes yes or no.");
+        }
+        return "yes".equals(all.get(name));
     }
 
     private static double number(Map<String, String> all, String name) {

@@ -62,6 +62,23 @@ final class SimulatedUser {
                 .replaceFirst(";.*", "");
     }
 
+    /// @param fields URL-encoded
+    void post(String path, String fields) throws IOException, InterruptedException {
+        send(
+                path,
+                303,
+                it -> it.header("Content-Type", "application/x-www-form-urlencoded")
+                        .POST(BodyPublishers.ofString(fields)));
+    }
+
+    /// Returns once it's judged and explained.
+    ///
+    /// @return its id
+    String submit(String problem, String language, String source) throws IOException, InterruptedException {
+        var body = Map.of("problem", problem, "language", language, "source", source);
+        return send("POST", "/api/v1/submissions", 200, body).path("id").asText();
+    }
+
     void open(String path) throws IOException, InterruptedException {
         long began = System.nanoTime();
         send(path, 200, it -> it.header("Accept", "text/html"));

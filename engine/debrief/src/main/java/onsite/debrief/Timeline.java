@@ -39,7 +39,8 @@ public record Timeline(List<Entry> entries) {
             return kind == Kind.CANDIDATE || kind == Kind.WORK;
         }
 
-        String heading() {
+        /// Such as `Candidate, at 3:20`.
+        public String heading() {
             String who = switch (kind) {
                 case CANDIDATE -> "Candidate";
                 case INTERVIEWER -> "Interviewer";

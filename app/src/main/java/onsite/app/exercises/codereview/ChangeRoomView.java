@@ -34,14 +34,6 @@ public record ChangeRoomView(
         return "review." + address.substring(address.lastIndexOf('/') + 1) + "." + round.number() + "." + where;
     }
 
-    public Optional<OpenForm.Commenting> commentingOn(String file, int line) {
-        return form instanceof OpenForm.Commenting open
-                        && open.comment().file().equals(file)
-                        && open.comment().line() == line
-                ? Optional.of(open)
-                : Optional.empty();
-    }
-
     public boolean isEditing(ChangeEvent.Comment comment) {
         return form instanceof OpenForm.Commenting open && open.comment().number() == comment.number();
     }

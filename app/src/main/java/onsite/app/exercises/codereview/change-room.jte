@@ -32,7 +32,7 @@
   <section class="desk" id="code" aria-label="Your colleague's code">
     @if(view.form() instanceof OpenForm.Fixing fixing)
       <div class="changed-files">
-        @for(var file : onsite.app.exercises.codereview.ReviewedFile.of(change))
+        @for(var file : onsite.app.platform.html.ReviewedFile.of(change.base(), change.head()))
           !{boolean isCommented = file.name().equals(fixing.comment().file());}
           <details class="reviewed-file" open="${isCommented}">
             <summary><b>${file.name()}</b></summary>

@@ -3,9 +3,11 @@
 @param onsite.codebase.change.ChangeEvent.Comment comment
 @param onsite.app.exercises.codereview.ChangeRoomView room
 !{var input = review.input(comment); boolean isFixed = review.fix(comment).filter(it -> !it.faults().isEmpty()).isPresent();}
-<div class="line-comment" id="${room == null ? null : "comment-" + comment.number()}">
-  <p><b>${comment.blocks() ? "Blocks the merge" : "Comment"}</b></p>
-  <p class="asks">${comment.text()}</p>
+@template.platform.html.line-comment(
+    id = room == null ? null : "comment-" + comment.number(),
+    heading = comment.blocks() ? "Blocks the merge" : "Comment",
+    text = comment.text(),
+    more = @`
   @if(input.isPresent())
     @if(input.get().faults().isEmpty())<p class="v-wa" role="status">It gets that input right.</p>
     @else<p class="v-ac" role="status">${Icons.of("check")} It gets that input wrong.@if(!comment.blocks()) Only a blocking comment earns points.@endif</p>@endif
@@ -21,4 +23,4 @@
       <button class="link">Delete</button>
     </form>
   @endif
-</div>
+`)

@@ -154,7 +154,7 @@ public final class ClassroomPages implements Routes {
                     continue;
                 }
                 if (enrolled) {
-                    classrooms.enroll(n, student.person());
+                    classrooms.enroll(n, student.person(), app.now());
                 } else {
                     classrooms.unenroll(n, student.person());
                 }
@@ -200,7 +200,7 @@ public final class ClassroomPages implements Routes {
         for (Invitee person : people) {
             Optional<Member> member = accounts.find(person);
             if (member.isPresent()) {
-                classrooms.enroll(classroom.n(), member.get().person());
+                classrooms.enroll(classroom.n(), member.get().person(), app.now());
                 found.add(member.get().name());
                 pending.getOrDefault(person.note(), List.of()).forEach(new AuthTokenStore(app.store())::withdraw);
             } else if (!pending.containsKey(person.note())) {

@@ -1,5 +1,6 @@
 package onsite.app.group.people;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,12 +56,13 @@ public final class ClassroomStore {
     }
 
     /// Idempotent.
-    public void enroll(long n, PersonId person) {
+    public void enroll(long n, PersonId person, Instant now) {
         store.update(
                 GroupScope.ACCOUNTS,
-                "insert into enrollments (class, person) values (?, ?) on conflict do nothing",
+                "insert into enrollments (class, person, at) values (?, ?, ?) on conflict do nothing",
                 n,
-                person.n());
+                person.n(),
+                now);
     }
 
     public void unenroll(long n, PersonId person) {

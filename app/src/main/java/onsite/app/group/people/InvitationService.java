@@ -95,7 +95,7 @@ public record InvitationService(Store store, Clock clock) {
                             .forEach(new AuthTokenStore(store)::withdraw);
         }
         Member member = new MemberStore(store).add(name, invitation.role(), clock.instant());
-        invitation.classroom().ifPresent(n -> new ClassroomStore(store).enroll(n, member.person()));
+        invitation.classroom().ifPresent(n -> new ClassroomStore(store).enroll(n, member.person(), clock.instant()));
         return member;
     }
 
@@ -108,7 +108,7 @@ public record InvitationService(Store store, Clock clock) {
                         .ifPresent(invitation -> {
                             new AuthTokenStore(store).withdraw(invitation);
                             new ClassroomStore(store)
-                                    .enroll(invitation.classroom().orElseThrow(), member.person());
+                                    .enroll(invitation.classroom().orElseThrow(), member.person(), clock.instant());
                         }));
     }
 

@@ -97,7 +97,8 @@ final class AssignmentCardBuilder {
                     standing.state() == State.DONE,
                     standing.state() == State.STUCK
                             ? State.STUCK.label + ": " + standing.verdict() + test
-                            : standing.state().label));
+                            : standing.state().label,
+                    standing.mistake().map(run -> run.id().text()).orElse("")));
         }
         return rows;
     }

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import onsite.app.group.people.MemberStore;
+import onsite.app.group.sharing.Inbox;
+import onsite.app.group.sharing.ThreadStore;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.html.Html;
@@ -46,14 +48,21 @@ public final class AssignmentPages implements Routes {
         routes.get(PATH, this::show);
         routes.post(PATH + "/consent", this::answer);
         routes.post(PATH + "/completion", this::answerAboutCompletion);
+        routes.post(PATH + "/code", this::answerAboutCode);
         routes.get(PATH + "/{n}/plan", context -> adopt(context, false));
         routes.post(PATH + "/{n}/plan", context -> adopt(context, true));
     }
 
-    /// Renders the section of Today; empty for teachers, and while nothing is assigned.
+    /// Renders the section of Today; empty for teachers, and while nothing is assigned or unread.
     public Html today(Context context) {
-        List<Assignment> current = RequestIdentity.of(context).is(Role.TEACHER) ? List.of() : current(context);
-        return current.isEmpty() ? Html.NONE : app.templates().part("group/teaching/today", view(context, current));
+        if (RequestIdentity.of(context).is(Role.TEACHER)) {
+            return Html.NONE;
+        }
+        List<Assignment> current = current(context);
+        List<Inbox.Item> unread = new Inbox(app).unread(app.user(context));
+        return current.isEmpty() && unread.isEmpty()
+                ? Html.NONE
+                : app.templates().part("group/teaching/today", view(context, current, unread));
     }
 
     private void show(Context context) {
@@ -61,7 +70,7 @@ public final class AssignmentPages implements Routes {
             context.redirect(TeacherPages.PATH, HttpStatus.SEE_OTHER);
             return;
         }
-        MemberAssignmentsView view = view(context, current(context));
+        MemberAssignmentsView view = view(context, current(context), new Inbox(app).of(app.user(context)));
         app.show(context, "group/teaching/assignments", "Assignments", Section.TODAY, view);
     }
 
@@ -69,7 +78,7 @@ public final class AssignmentPages implements Routes {
         return course.current(app.user(context).person());
     }
 
-    private MemberAssignmentsView view(Context context, List<Assignment> current) {
+    private MemberAssignmentsView view(Context context, List<Assignment> current, List<Inbox.Item> comments) {
         UserContext user = app.user(context);
         var homework = new AssignmentCardBuilder(
                 course, user, RequestIdentity.of(context).signedIn(), current);
@@ -77,6 +86,8 @@ public final class AssignmentPages implements Routes {
                 current.stream().map(homework::card).toList(),
                 course.assignments().consent(user.person()),
                 course.assignments().sharesCompletion(user.person()),
+                course.assignments().sharesCode(user.person()),
+                comments,
                 CourseAssignmentLoader.names(new MemberStore(app.store())
                         .all().stream()
                                 .filter(member -> member.role().includes(Role.TEACHER))
@@ -97,9 +108,20 @@ public final class AssignmentPages implements Routes {
         context.redirect(PATH, HttpStatus.SEE_OTHER);
     }
 
+    private void answerAboutCode(Context context) {
+        course.assignments().setCodeConsent(app.user(context).person(), shares(context), app.now());
+        context.redirect(PATH, HttpStatus.SEE_OTHER);
+    }
+
     private void answer(Context context) {
         PersonId person = app.user(context).person();
         course.assignments().setConsent(person, shares(context), app.now());
+        if (!shares(context)) {
+            new ThreadStore(app.store()).unshareAll(person);
+        }
+        if (FormParams.field(context, "code").equals("yes")) {
+            course.assignments().setCodeConsent(person, true, app.now());
+        }
         if (FormParams.field(context, "completion").equals("yes")) {
             course.assignments().setCompletionConsent(person, true, app.now());
         }

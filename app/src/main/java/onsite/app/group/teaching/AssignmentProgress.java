@@ -88,7 +88,7 @@ final class AssignmentProgress {
     }
 
     /// Whether only an accepted submission finishes the exercise, rather than a grade or a rating.
-    private static boolean isJudged(ExerciseId id, ExerciseRegistry exercises) {
+    static boolean isJudged(ExerciseId id, ExerciseRegistry exercises) {
         return id.is(ExerciseId.PROBLEM)
                 || exercises
                         .exercisesOfType(id.kind())
@@ -115,14 +115,20 @@ final class AssignmentProgress {
         if (opened.contains(work)) {
             return AssignmentStatus.WORKING;
         }
-        Instant advancedAt = advanced.getOrDefault(work, Instant.MIN);
-        List<Run> since = runs.getOrDefault(work, List.of()).stream()
-                .filter(run -> !run.at().isBefore(assignment.at()))
-                .filter(run -> run.at().isAfter(advancedAt))
-                .toList();
+        List<Run> since = unsolved(person, assignment, exercise);
         return since.isEmpty() && advanced.containsKey(work)
                 ? AssignmentStatus.WORKING
                 : AssignmentStatus.unsolved(since);
+    }
+
+    /// The runs since the assignment, and since the person last passed a stage; none once they've solved it.
+    List<Run> unsolved(PersonId person, Assignment assignment, ExerciseId exercise) {
+        var work = new Work(person, exercise);
+        Instant advancedAt = advanced.getOrDefault(work, Instant.MIN);
+        return runs.getOrDefault(work, List.of()).stream()
+                .filter(run -> !run.at().isBefore(assignment.at()))
+                .filter(run -> run.at().isAfter(advancedAt))
+                .toList();
     }
 
     boolean follows(PersonId person, Assignment assignment, Assignment.Plan plan) {

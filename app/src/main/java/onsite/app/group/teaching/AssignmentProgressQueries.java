@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import onsite.app.platform.registry.ExerciseStage;
 import onsite.app.platform.registry.LessonEntries;
 import onsite.app.platform.registry.PracticeEntry;
 import onsite.app.platform.rounds.InterviewLoopPlan;
@@ -32,10 +33,11 @@ import onsite.app.platform.store.export.MergeUndo;
 import onsite.app.platform.text.JudgementJson;
 import onsite.app.platform.text.RecordJson;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.Judgement;
 import onsite.exercise.Verdict;
 import org.jdbi.v3.core.statement.Query;
 
-/// Read-only queries on members' progress, for teachers' pages: the only access besides a person's own [Journal]. Never
+/// Read-only queries on members' progress, for teachers' pages. Never
 /// reads code. Each method is one query, however many people there are.
 public final class AssignmentProgressQueries {
     /// Work on another site doesn't complete an assignment, because its date is only the member's word.
@@ -76,10 +78,17 @@ public final class AssignmentProgressQueries {
     ///
     /// @param verdict empty while it's queued, and for custom input
     /// @param submitted whether it ran on all tests
-    public record Run(SubmissionId id, Work work, Optional<Verdict> verdict, boolean submitted, Instant at) {}
+    public record Run(SubmissionId id, Work work, Optional<Verdict> verdict, boolean submitted, Instant at) {
+        /// @param since a time for some people
+        boolean isSince(Map<PersonId, Instant> since) {
+            return !at.isBefore(since.getOrDefault(work.person(), Instant.MAX));
+        }
+    }
 
     /// A built-in test that a run failed, without the program's output.
-    public record FailedTest(String name, Optional<String> input, Optional<String> expected) {}
+    ///
+    /// @param isSmallest whether the input is the smallest one that fails, instead of the test's own
+    public record FailedTest(String name, Optional<String> input, Optional<String> expected, boolean isSmallest) {}
 
     public List<PersonId> people() {
         return store.list("select n from people where n " + whose, (row, _) -> new PersonId(row.getLong(1)));
@@ -110,6 +119,18 @@ public final class AssignmentProgressQueries {
 
     /// The runs on exercises that the person hasn't solved yet, oldest first.
     public List<Run> unsolved(Set<ExerciseId> exercises, Instant since) {
+        String isUnsolved = "not exists (select 1" + JUDGED
+                + "s.person = r.person and s.exercise = r.exercise and s.scope = 'all'" + notUndone("s")
+                + " and j.verdict = 'AC')";
+        return runs(exercises, since, isUnsolved);
+    }
+
+    /// The submissions and the runs on the examples, in every stage, oldest first.
+    List<Run> tries(ExerciseId exercise, Instant since) {
+        return runs(Set.copyOf(ExerciseStage.ids(exercise)), since, "r.scope <> 'custom'");
+    }
+
+    private List<Run> runs(Set<ExerciseId> exercises, Instant since, String condition) {
         if (exercises.isEmpty()) {
             return List.of();
         }
@@ -120,10 +141,7 @@ public final class AssignmentProgressQueries {
                         + " from submissions r where r." + NOT_IMPORTED + "r.person "
                         + whose
                         + notUndone("r") + " and r.exercise in (<exercises>) and r.at >= :since"
-                        + " and not exists (select 1"
-                        + JUDGED
-                        + "s.person = r.person and s.exercise = r.exercise and s.scope = 'all'"
-                        + notUndone("s") + " and j.verdict = 'AC') order by r.at, r.n",
+                        + " and " + condition + " order by r.at, r.n",
                 query -> query.bindList("exercises", ids.keySet()).bind("since", since),
                 row -> {
                     String scope = row.getString(4);
@@ -161,7 +179,15 @@ public final class AssignmentProgressQueries {
         return JudgementJson.read(ColumnCodecs.json(judgement))
                 .failure()
                 .filter(failure -> !failure.test().isEmpty())
-                .map(failure -> new FailedTest(failure.test(), failure.input(), failure.expected()));
+                .map(AssignmentProgressQueries::failedTest);
+    }
+
+    private static FailedTest failedTest(Judgement.Failure failure) {
+        return failure.smallest()
+                .filter(smallest -> !smallest.input().isEmpty())
+                .map(smallest -> new FailedTest(
+                        failure.test(), Optional.of(smallest.input()), Optional.of(smallest.expected()), true))
+                .orElseGet(() -> new FailedTest(failure.test(), failure.input(), failure.expected(), false));
     }
 
     /// Finds finished exercises that have no submissions, such as drills, with any grade.

@@ -20,7 +20,7 @@ import onsite.app.platform.web.Routes;
 
 /// Routes for teachers to see and download who has finished an assignment.
 public final class CompletionPages implements Routes {
-    static final List<String> COLUMNS = List.of("Name", "Status", "Exercises done", "Exercises assigned");
+    static final List<String> COLUMNS = List.of("Name", "Status", "Exercises done", "Exercises assigned", "Member ID");
 
     private final AppContext app;
     private final CourseAssignmentLoader course;

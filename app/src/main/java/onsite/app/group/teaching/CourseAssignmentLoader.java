@@ -31,9 +31,6 @@ import onsite.exercise.text.HumanFormat;
 
 /// Loads the group's current assignments, and formats them for teachers and members.
 final class CourseAssignmentLoader {
-    /// After this many days, an assignment disappears for everybody, including teachers.
-    static final int DAYS_AFTER_DUE = 14;
-
     private final AppContext app;
     private final AssignmentStore assignments;
     private final List<CuratedProblemList> lists;
@@ -62,12 +59,12 @@ final class CourseAssignmentLoader {
 
     /// Sorted by due date.
     List<Assignment> current() {
-        return assignments.dueSince(today().minusDays(DAYS_AFTER_DUE));
+        return assignments.dueSince(today().minusDays(Assignment.DAYS_AFTER_DUE));
     }
 
     /// Those that a member gets, sorted by due date.
     List<Assignment> current(PersonId person) {
-        return assignments.dueSince(today().minusDays(DAYS_AFTER_DUE), person);
+        return assignments.dueSince(today().minusDays(Assignment.DAYS_AFTER_DUE), person);
     }
 
     ClassroomStore classrooms() {
@@ -139,7 +136,8 @@ final class CourseAssignmentLoader {
         return new FailedTest(
                 test.name(),
                 Optional.of(InputNotation.showInput(signature.get(), input)),
-                test.expected().map(answer -> InputNotation.showAnswer(signature.get(), input, answer)));
+                test.expected().map(answer -> InputNotation.showAnswer(signature.get(), input, answer)),
+                test.isSmallest());
     }
 
     Optional<CuratedProblemList> list(String id) {

@@ -28,7 +28,7 @@ public record DueAssignments(Store store, LocalDate today) {
     public List<AssignedExercise> of(PersonId person, ExerciseRegistry exercises) {
         var assignments = new AssignmentStore(store);
         List<Assignment> lists =
-                assignments.dueSince(today.minusDays(CourseAssignmentLoader.DAYS_AFTER_DUE), person).stream()
+                assignments.dueSince(today.minusDays(Assignment.DAYS_AFTER_DUE), person).stream()
                         .filter(each -> each.task() instanceof Assignment.ExerciseList)
                         .toList();
         if (lists.isEmpty()

@@ -8,9 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import onsite.app.group.people.Classroom;
+import onsite.app.group.sharing.Inbox;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.html.Form;
 import onsite.app.platform.schedule.Assignment;
+import onsite.app.platform.schedule.AssignmentStore;
 import onsite.app.platform.text.RefusalException;
 import onsite.app.platform.text.Refusals;
 import onsite.app.platform.web.FormParams;
@@ -26,10 +28,14 @@ import org.jspecify.annotations.Nullable;
 public final class TeacherPages implements Routes {
     static final String PATH = "/teaching";
 
+    private static final int UNREAD_MAX = 10;
+
     private final AppContext app;
     private final CourseAssignmentLoader course;
+    private final MistakeFinder mistakes;
 
-    public TeacherPages(AppContext app) {
+    public TeacherPages(AppContext app, MistakeFinder mistakes) {
+        this.mistakes = mistakes;
         this.app = app;
         this.course = new CourseAssignmentLoader(app);
     }
@@ -53,10 +59,17 @@ public final class TeacherPages implements Routes {
                 .map(n -> course.classrooms()
                         .find(n)
                         .orElseThrow(() -> Refusals.notFound("No such class", "This class doesn't exist anymore.")));
-        var overview = new TeacherViewBuilder(course, chosen, app.user(context).exercises());
+        List<Assignment> assignments = course.current().stream()
+                .filter(each -> chosen.isEmpty() || each.classroom().equals(chosen.map(Classroom::n)))
+                .toList();
+        var overview = new TeacherViewBuilder(course, assignments, chosen, app.user(context).exercises(), mistakes);
+        Enrollment enrollment = course.enrollment();
+        List<Inbox.Item> unread = new Inbox(app)
+                .unreadByTeachers(chosen.map(enrollment::students).orElse(enrollment.students()), UNREAD_MAX);
         TeacherView view = overview.view(
                 RequestIdentity.of(context).group().map(GroupInfo::name).orElseThrow(),
-                number(context.queryParam("withdrawn")));
+                number(context.queryParam("withdrawn")),
+                unread);
         app.show(context, "group/teaching/overview", "Teaching", Section.TEACHING, view);
         // The Back button mustn't show work that a member has since stopped sharing.
         context.header("Cache-Control", "no-store");
@@ -144,11 +157,13 @@ public final class TeacherPages implements Routes {
     }
 
     private void withdraw(Context context, boolean withdrawn) {
-        Optional<Long> n = number(context.pathParam("n"));
-        if (n.isEmpty() || !course.assignments().setWithdrawn(n.get(), withdrawn)) {
+        long n = number(context.pathParam("n")).orElseThrow(TeacherPages::missing);
+        AssignmentStore assignments = course.assignments();
+        boolean exists = withdrawn ? assignments.withdraw(n, app.now()) : assignments.restore(n, app.now());
+        if (!exists) {
             throw missing();
         }
-        context.redirect(withdrawn ? PATH + "?withdrawn=" + n.get() : PATH, HttpStatus.SEE_OTHER);
+        context.redirect(withdrawn ? PATH + "?withdrawn=" + n : PATH, HttpStatus.SEE_OTHER);
     }
 
     private static Optional<Long> number(@Nullable String text) {

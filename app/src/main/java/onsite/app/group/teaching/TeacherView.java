@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import onsite.app.group.people.Classroom;
+import onsite.app.group.sharing.Inbox;
 import onsite.app.group.teaching.AssignmentProgressQueries.FailedTest;
 import onsite.exercise.text.HumanFormat;
 
@@ -15,6 +16,7 @@ import onsite.exercise.text.HumanFormat;
 /// @param topic empty if nobody is stuck
 /// @param groupAssignments how many assignments for the whole group the chosen class has, too
 /// @param withdrawn the number of an assignment that was just withdrawn
+/// @param unread what members have shared or written, and no teacher has opened
 public record TeacherView(
         String group,
         Optional<Classroom> chosen,
@@ -24,10 +26,12 @@ public record TeacherView(
         long groupAssignments,
         int sharing,
         int members,
-        Optional<Long> withdrawn) {
+        Optional<Long> withdrawn,
+        List<Inbox.Item> unread) {
     public TeacherView {
         classrooms = List.copyOf(classrooms);
         assignments = List.copyOf(assignments);
+        unread = List.copyOf(unread);
     }
 
     /// Carries the chosen class to the form for a new assignment.
@@ -37,6 +41,7 @@ public record TeacherView(
 
     /// The suggested topic for class: the exercise that most members are stuck on.
     ///
+    /// @param address of its assignment's page
     /// @param test that most of them fail in the same way
     public record Topic(String title, String text, String address, Optional<FailedTest> test) {}
 
@@ -50,15 +55,27 @@ public record TeacherView(
         }
     }
 
+    /// @param hasCode whether members submit code for it
     /// @param assigned how many people have the assignment, including those whom `counts` leaves out
-    public record Row(String name, String address, Counts counts, int assigned, List<Stuck> stuck) {
+    public record Row(String name, String address, boolean hasCode, Counts counts, int assigned, List<Stuck> stuck) {
         public Row {
             stuck = List.copyOf(stuck);
         }
     }
 
     /// The members who are stuck with the same verdict.
-    public record Stuck(String verdict, String names) {}
+    public record Stuck(String verdict, List<String> members) {
+        private static final int NAMES_MAX = 8;
+
+        public Stuck {
+            members = List.copyOf(members);
+        }
+
+        /// Only their number if there are many; the assignment's page names them.
+        public String names() {
+            return members.size() > NAMES_MAX ? members.size() + " people" : CourseAssignmentLoader.names(members);
+        }
+    }
 
     public record Counts(int done, int working, int stuck, int nothing) {
         /// Such as `9 done, 5 stuck`.

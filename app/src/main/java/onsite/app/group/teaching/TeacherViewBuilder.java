@@ -1,19 +1,25 @@
 package onsite.app.group.teaching;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import onsite.app.group.people.Classroom;
+import onsite.app.group.sharing.Inbox;
+import onsite.app.group.sharing.ThreadStore;
 import onsite.app.group.teaching.AssignmentProgressQueries.FailedTest;
 import onsite.app.group.teaching.AssignmentProgressQueries.Run;
 import onsite.app.group.teaching.AssignmentStatus.State;
+import onsite.app.group.teaching.MistakeGroup.Stuck;
 import onsite.app.group.teaching.TeacherView.Block;
 import onsite.app.group.teaching.TeacherView.Counts;
 import onsite.app.group.teaching.TeacherView.Row;
@@ -26,7 +32,7 @@ import onsite.exercise.ExerciseId;
 import onsite.exercise.ExerciseInfo;
 import onsite.exercise.text.HumanFormat;
 
-/// Aggregates the consenting members' progress for one request of the teacher's page. It names only those who are
+/// Aggregates the consenting members' progress for one request of a teacher's page. It names only those who are
 /// stuck, and has no per-person totals, so nobody can be ranked.
 final class TeacherViewBuilder {
     private static final int ROWS_UNFOLDED = 12;
@@ -40,14 +46,21 @@ final class TeacherViewBuilder {
     private final Optional<Classroom> chosen;
     private final Set<PersonId> agreed;
     private final Set<PersonId> showCompletion;
+    private final MistakeFinder mistakes;
+    private final ExerciseRegistry registry;
 
-    /// @param chosen the class whose assignments to show; empty for all assignments
-    TeacherViewBuilder(CourseAssignmentLoader course, Optional<Classroom> chosen, ExerciseRegistry exercises) {
+    /// @param chosen the class that the page is about; empty for the whole group
+    TeacherViewBuilder(
+            CourseAssignmentLoader course,
+            List<Assignment> assignments,
+            Optional<Classroom> chosen,
+            ExerciseRegistry exercises,
+            MistakeFinder mistakes) {
         this.course = course;
         this.work = AssignmentProgressQueries.shared(course.assignments());
-        this.assignments = course.current().stream()
-                .filter(each -> chosen.isEmpty() || each.classroom().equals(chosen.map(Classroom::n)))
-                .toList();
+        this.assignments = assignments;
+        this.mistakes = mistakes;
+        this.registry = exercises;
         this.exercises = course.lessons().finder(exercises);
         this.enrollment = course.enrollment();
         this.chosen = chosen;
@@ -68,23 +81,27 @@ final class TeacherViewBuilder {
         return assignment.classroom().isEmpty() || showCompletion.contains(member.person());
     }
 
-    private record Stuck(String name, String verdict, Run run) {}
+    /// @param stuck the run that shows what each member is stuck on, in the order of their names
+    private record Tally(Assignment assignment, ExerciseInfo exercise, Counts counts, Map<Member, Run> stuck) {}
 
-    private record Tally(ExerciseInfo exercise, Counts counts, List<Stuck> stuck) {}
+    /// @param waiting how many of the runs have yet to be compared with known mistakes
+    private record Explained(Map<SubmissionId, Stuck> byRun, int waiting) {
+        List<MistakeGroup> groups(Tally tally) {
+            List<Stuck> stuck = tally.stuck().values().stream()
+                    .map(run -> Objects.requireNonNull(byRun.get(run.id())))
+                    .toList();
+            return MistakeGroup.of(tally.exercise().id(), stuck);
+        }
+    }
 
-    TeacherView view(String group, Optional<Long> withdrawn) {
+    /// @param shared what members have shared or written, and no teacher has read
+    TeacherView view(String group, Optional<Long> withdrawn, List<Inbox.Item> shared) {
         List<Block> blocks = new ArrayList<>();
         List<Tally> all = new ArrayList<>();
         for (Assignment assignment : assignments) {
-            List<Tally> tallies = assignment.task().exercises().stream()
-                    .flatMap(id -> exercises.apply(id).stream())
-                    .map(exercise -> tally(assignment, exercise))
-                    .toList();
+            List<Tally> tallies = tallies(assignment);
             all.addAll(tallies);
-            int assigned = enrollment.students(assignment).size();
-            blocks.add(block(
-                    assignment,
-                    tallies.stream().map(tally -> row(tally, assigned)).toList()));
+            blocks.add(block(assignment, tallies.stream().map(this::row).toList()));
         }
         List<Member> students = chosen.map(enrollment::students).orElse(enrollment.students());
         long groupAssignments = course.current().stream()
@@ -102,20 +119,74 @@ final class TeacherViewBuilder {
                 groupAssignments,
                 sharing(students).size(),
                 students.size(),
-                withdrawn);
+                withdrawn,
+                shared);
+    }
+
+    AssignmentView view(Assignment assignment) {
+        List<Tally> tallies = tallies(assignment);
+        Explained explained = explain(assignment, tallies);
+        List<AssignmentView.Exercise> exercises = tallies.stream()
+                .sorted(Comparator.comparingInt(tally -> -tally.stuck().size()))
+                .map(tally -> new AssignmentView.Exercise(tally.exercise().id(), row(tally), explained.groups(tally)))
+                .toList();
+        return new AssignmentView(
+                assignment,
+                block(assignment, List.of()),
+                exercises,
+                explained.waiting(),
+                new ThreadStore(course.assignments().store()).commented());
+    }
+
+    /// Those of these runs that are of a consenting member, on an assigned exercise that they haven't solved.
+    List<Run> unsolved(Assignment assignment, Set<String> runs) {
+        return sharing(enrollment.students(assignment)).stream()
+                .flatMap(member -> assignment.task().exercises().stream()
+                        .flatMap(exercise -> standings.unsolved(member.person(), assignment, exercise).stream()))
+                .filter(run -> runs.contains(run.id().text()))
+                .toList();
+    }
+
+    private List<Tally> tallies(Assignment assignment) {
+        return assignment.task().exercises().stream()
+                .flatMap(id -> exercises.apply(id).stream())
+                .map(exercise -> tally(assignment, exercise))
+                .toList();
+    }
+
+    /// Finds each stuck member's failing input, and the named mistake of those who share their code.
+    private Explained explain(Assignment assignment, List<Tally> tallies) {
+        List<Run> runs =
+                tallies.stream().flatMap(tally -> tally.stuck().values().stream()).toList();
+        Map<PersonId, Instant> codeSince = course.assignments().codeSince(assignment);
+        Map<SubmissionId, FailedTest> tests =
+                work.failedTests(runs.stream().map(Run::id).toList());
+        MistakeFinder.Found found =
+                mistakes.find(runs.stream().filter(run -> run.isSince(codeSince)).toList());
+        Map<SubmissionId, Stuck> byRun = new HashMap<>();
+        for (Tally tally : tallies) {
+            Map<FailedTest, FailedTest> shown = new HashMap<>();
+            tally.stuck().forEach((member, run) -> {
+                Optional<FailedTest> test = Optional.ofNullable(tests.get(run.id()))
+                        .map(failed -> shown.computeIfAbsent(failed, _ -> course.shown(tally.exercise().id(), failed)));
+                String mistake = found.mistakes().getOrDefault(run.id(), "");
+                byRun.put(run.id(), new Stuck(member, run, test, mistake, run.isSince(codeSince)));
+            });
+        }
+        return new Explained(byRun, found.waiting());
     }
 
     private Tally tally(Assignment assignment, ExerciseInfo exercise) {
         List<AssignmentStatus> all = new ArrayList<>();
-        List<Stuck> stuck = new ArrayList<>();
+        Map<Member, Run> stuck = new LinkedHashMap<>();
         for (Member member : sharing(enrollment.students(assignment))) {
             AssignmentStatus standing = standings.of(member.person(), assignment, exercise.id());
             if (standing.state() == State.STUCK || countsInTotals(member, assignment)) {
                 all.add(standing);
             }
-            standing.mistake().ifPresent(run -> stuck.add(new Stuck(member.name(), standing.verdict(), run)));
+            standing.mistake().ifPresent(run -> stuck.put(member, run));
         }
-        return new Tally(exercise, counts(all), stuck);
+        return new Tally(assignment, exercise, counts(all), stuck);
     }
 
     private static Counts counts(List<AssignmentStatus> all) {
@@ -128,29 +199,21 @@ final class TeacherViewBuilder {
                 count.apply(State.NOTHING));
     }
 
-    private static Row row(Tally tally, int assigned) {
+    private Row row(Tally tally) {
+        Map<String, List<String>> byVerdict = new TreeMap<>();
+        tally.stuck().forEach((member, run) -> byVerdict
+                .computeIfAbsent(run.verdict().orElseThrow().label(), _ -> new ArrayList<>())
+                .add(member.name()));
         return new Row(
                 tally.exercise().name(),
                 ExerciseRegistry.address(tally.exercise().id()),
+                AssignmentProgress.isJudged(tally.exercise().id(), registry),
                 tally.counts(),
-                assigned,
-                byVerdict(tally.stuck()).stream()
-                        .map(same -> new TeacherView.Stuck(
-                                same.getFirst().verdict(),
-                                CourseAssignmentLoader.names(
-                                        same.stream().map(Stuck::name).toList())))
+                enrollment.students(tally.assignment()).size(),
+                byVerdict.entrySet().stream()
+                        .map(same -> new TeacherView.Stuck(same.getKey(), same.getValue()))
+                        .sorted(Comparator.comparingInt(same -> -same.members().size()))
                         .toList());
-    }
-
-    private static List<List<Stuck>> byVerdict(List<Stuck> stuck) {
-        return grouped(stuck, Stuck::verdict);
-    }
-
-    /// The largest group first.
-    private static List<List<Stuck>> grouped(List<Stuck> stuck, Function<Stuck, String> key) {
-        return stuck.stream().collect(Collectors.groupingBy(key, TreeMap::new, Collectors.toList())).values().stream()
-                .sorted(Comparator.comparingInt(same -> -same.size()))
-                .toList();
     }
 
     private Block block(Assignment assignment, List<Row> rows) {
@@ -207,41 +270,26 @@ final class TeacherViewBuilder {
     }
 
     private TeacherView.Topic topic(Tally tally) {
-        List<Stuck> stuck = tally.stuck();
-        Map<SubmissionId, FailedTest> tests =
-                work.failedTests(stuck.stream().map(each -> each.run().id()).toList());
-        Function<Stuck, Optional<FailedTest>> test =
-                each -> Optional.ofNullable(tests.get(each.run().id()));
-        Optional<List<Stuck>> sameTest = grouped(
-                        stuck.stream()
-                                .filter(each -> test.apply(each).isPresent())
-                                .toList(),
-                        each -> each.verdict() + test.apply(each).orElseThrow())
-                .stream()
-                .findFirst()
-                .filter(same -> same.size() > 1 || stuck.size() == 1);
-        List<Stuck> same = sameTest.orElseGet(() -> byVerdict(stuck).getFirst());
-        String where = sameTest.isPresent() ? " on this test:" : ".";
+        int stuck = tally.stuck().size();
+        MistakeGroup largest =
+                explain(tally.assignment(), List.of(tally)).groups(tally).getFirst();
+        int same = largest.members().size();
+        boolean isShared = same > 1 || stuck == 1;
         return new TeacherView.Topic(
-                (stuck.size() == 1 ? "One person is" : stuck.size() + " people are")
-                        + " stuck on "
-                        + tally.exercise().name(),
-                who(same.size(), stuck.size())
-                        .map(who -> who + " " + same.getFirst().verdict() + where)
-                        .orElse("Each of them gets a different verdict."),
-                ExerciseRegistry.address(tally.exercise().id()),
-                sameTest.flatMap(_ -> test.apply(same.getFirst()))
-                        .map(failed -> course.shown(tally.exercise().id(), failed)));
+                (stuck == 1 ? "One person is" : stuck + " people are") + " stuck on " + tally.exercise().name(),
+                isShared ? who(same, stuck) + " " + largest.cause(same > 1) + "." : "Each of them fails in a different way.",
+                TeacherPages.PATH + "/" + tally.assignment().n(),
+                isShared ? largest.byTest().getFirst().getFirst().test() : Optional.empty());
     }
 
-    /// The start of the sentence about a shared verdict. Empty if every stuck member has a different one.
-    private static Optional<String> who(int same, int stuck) {
+    /// The subject of the sentence about a shared mistake. It names nobody, because the class may see this panel.
+    private static String who(int same, int stuck) {
         if (stuck == 1) {
-            return Optional.of("The verdict is");
+            return "That person";
         }
         if (same == stuck) {
-            return Optional.of(stuck == 2 ? "Both get" : "All of them get");
+            return stuck == 2 ? "Both" : "All of them";
         }
-        return same == 1 ? Optional.empty() : Optional.of(same + " of them get");
+        return same + " of them";
     }
 }

@@ -12,11 +12,17 @@
     @else
     <p class="muted">
       @if(view.shares())
-      Your teachers see no more of your work than this page shows.
+      Your teachers see no more of your work than this page shows${view.sharesCode() ? ", apart from your code for these exercises" : ""}.
       @else
-      Your teachers see none of this. If you share, they see no more of your work than this page shows.
+      Your teachers see nothing of your progress on these assignments. If you share, they see no more of your work than this page shows.
       @endif
     </p>
+    @endif
+    @if(!view.comments().isEmpty())
+    <section aria-labelledby="comments">
+      <div class="list-head"><h2 id="comments">Shared work and comments</h2></div>
+      @template.group.sharing.items(items = view.comments())
+    </section>
     @endif
     @if(view.consent().isPresent() || !view.assignments().isEmpty())@template.group.teaching.consent(view = view, from = "assignments")@endif
     @for(var card : view.assignments())

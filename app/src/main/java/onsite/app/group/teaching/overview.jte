@@ -26,15 +26,8 @@
       <p class="eyebrow">${view.group()} <span>to talk about in class</span></p>
       <h2 class="title" id="topic">${topic.title()}</h2>
       <p>${topic.text()}</p>
-      @if(topic.test().isPresent())
-      !{var test = topic.test().get();}
-      <dl class="failed-test">
-        <dt>Test</dt><dd>${test.name()}</dd>
-        @if(test.input().isPresent())<dt>Input</dt><dd><code>${test.input().get()}</code></dd>@endif
-        @if(test.expected().isPresent())<dt>Expected</dt><dd><code>${test.expected().get()}</code></dd>@endif
-      </dl>
-      @endif
-      <div class="row"><a class="button primary big" href="${topic.address()}">Open the exercise</a></div>
+      @if(topic.test().isPresent())@template.group.teaching.test(test = topic.test().get())@endif
+      <div class="row"><a class="button primary big" href="${topic.address()}">See who's stuck</a></div>
     </div>
   </section>
   @elseif(view.assignments().isEmpty())
@@ -54,10 +47,16 @@
       text = "When somebody is, this page names the exercise and the kind of mistake.")</div>
   @endif
   <div class="stack wide">
+    @if(!view.unread().isEmpty())
+    <section aria-labelledby="unread">
+      <div class="list-head"><h2 id="unread">Waiting for you</h2><a href="/teaching/work">See all</a></div>
+      @template.group.sharing.items(items = view.unread())
+    </section>
+    @endif
     @for(var block : view.assignments())
     <section aria-labelledby="assignment-${block.n()}">
       <div class="list-head">
-        <h2 id="assignment-${block.n()}">${block.title()}</h2>
+        <h2 id="assignment-${block.n()}"><a href="/teaching/${block.n()}">${block.title()}</a></h2>
         <form class="row" method="post" action="/teaching/${block.n()}/withdraw">
           <a href="/teaching/${block.n()}/due" title="Change the due date">${block.due()}</a>
           <button class="small" aria-label="Withdraw ${block.title()}">Withdraw</button>
@@ -91,6 +90,7 @@
     @elseif(view.sharing() == view.members())<p>Everyone lets you see where they're stuck.</p>
     @elseif(view.sharing() > 0)<p>${view.sharing()} of ${view.members()} members ${view.sharing() == 1 ? "lets" : "let"} you see where they're stuck. This page leaves out the others.</p>@endif
     <p>@if(view.chosen().isPresent())<a href="/teaching/classes/${view.chosen().get().n()}">Add or remove people</a>@else<a href="/people">Invite someone</a>@endif</p>
+    <p><a href="/teaching/work">Work that people have shared</a></p>
     @template.group.teaching.meanings()
   </aside>
 </div>

@@ -1,7 +1,8 @@
 @param onsite.app.group.teaching.MemberAssignmentsView view
 <section class="assigned teaching" aria-labelledby="assigned">
   <div class="list-head"><h2 id="assigned">Assignments</h2><a href="/assignments">${view.shares() ? "What your teachers see" : "See all"}</a></div>
-  @if(view.open().isEmpty())<p class="muted">Nothing left to do here.</p>@else
+  @if(!view.comments().isEmpty())@template.group.sharing.items(items = view.comments())@endif
+  @if(view.open().isEmpty() && view.comments().isEmpty())<p class="muted">Nothing left to do here.</p>@elseif(!view.open().isEmpty())
   <ul>
     @for(var card : view.open())
     <li>
@@ -14,5 +15,6 @@
     @endfor
   </ul>
   @endif
-  @if(view.consent().isEmpty())@template.group.teaching.consent(view = view, from = "today")@endif
+  @for(var row : view.stuck())<p class="hint-line">Stuck on ${row.name()}? <a href="/shared/${row.stuckOn()}">Ask your teachers</a></p>@endfor
+  @if(view.consent().isEmpty() && !view.assignments().isEmpty())@template.group.teaching.consent(view = view, from = "today")@endif
 </section>

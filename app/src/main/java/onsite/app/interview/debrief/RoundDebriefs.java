@@ -109,7 +109,8 @@ public record RoundDebriefs(RoundSubjects subjects, ModelFeedback model) {
                 feedback.map(it -> mock.app().templates().part("interview/feedback/coach", it))
                         .orElse(Html.NONE),
                 part.apply("round"),
-                new NextStep(mock, round).after(weakness(debrief.result())));
+                new NextStep(mock, round).after(weakness(debrief.result())),
+                RoundSubjects.isReadable(round) ? Optional.of(round.id()) : Optional.empty());
     }
 
     private static Optional<Habit> weakness(RoundResult result) {

@@ -48,10 +48,7 @@ record CodeEvidence(Submission code, Judgement judgement, Optional<Problem> prob
             return problemReport(problem.get());
         }
         var graded = new GradedSubmission(code, new TestScope.All(), judgement, Optional.empty());
-        Report report = features.stream()
-                .flatMap(feature -> feature.report(graded, content).stream())
-                .findFirst()
-                .orElseGet(() -> Report.of(judgement));
+        Report report = Feature.report(features, graded, content);
         return HumanFormat.truncate(
                 String.join("\n", TerminalReport.lines(report, "", graded, TerminalColors.NONE)),
                 REPORT_CHARACTERS_MAX);

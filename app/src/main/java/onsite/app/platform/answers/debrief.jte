@@ -46,6 +46,9 @@
           <span>${link.note()}</span>
         </li>
         @endfor
+        @if(parts != null && parts.round().isPresent() && chrome.visitor().hasTeachers())
+          <li><a href="/shared/${parts.round().get().text()}">Ask your teachers</a></li>
+        @endif
         <li><a href="/mocks#debriefs">All debriefs</a></li>
         !{var delete = onsite.app.platform.web.TrashLink.deleteDebriefed(chrome.path());}
         @if(delete.isPresent())<li><a href="${delete.get()}">Delete…</a></li>@endif

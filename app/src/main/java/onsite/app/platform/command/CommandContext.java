@@ -137,10 +137,7 @@ public record CommandContext(
     }
 
     public Report report(GradedSubmission graded, LoadedContent everything) {
-        return features.stream()
-                .flatMap(feature -> feature.report(graded, everything).stream())
-                .findFirst()
-                .orElseGet(() -> Report.of(graded.judgement()));
+        return Feature.report(features, graded, everything);
     }
 
     /// A program runner that always requires a sandbox, even if the data folder or the environment waives it.

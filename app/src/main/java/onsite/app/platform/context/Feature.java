@@ -54,6 +54,14 @@ public interface Feature {
         return Optional.empty();
     }
 
+    /// Asks all features, and falls back to the default report.
+    static Report report(List<Feature> features, GradedSubmission graded, LoadedContent content) {
+        return features.stream()
+                .flatMap(feature -> feature.report(graded, content).stream())
+                .findFirst()
+                .orElseGet(() -> Report.of(graded.judgement()));
+    }
+
     /// Empty unless the exercise is of this type, and a mock round gives it points for each stage.
     default Optional<TimedStages> timing(ExerciseId exercise, LoadedContent content) {
         return Optional.empty();

@@ -13,6 +13,7 @@
     <span>${view.language().label()}</span>
     <time datetime="${view.at().iso()}" title="${view.at().exact()}">${view.at().words()}</time>
     @if(view.history().isPresent())<a href="${view.exercise().address()}">Open the exercise</a>@endif
+    @if(chrome.visitor().hasTeachers())<a href="/shared/${view.id()}">Ask your teachers</a>@endif
   </div>
   ${view.result()}
   @template.platform.practice.rated(rated = view.rated())

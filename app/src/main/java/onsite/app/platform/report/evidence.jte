@@ -1,6 +1,7 @@
 @import onsite.app.platform.html.Icons
 @import onsite.app.platform.report.SubmissionResultView
 @param SubmissionResultView.Evidence evidence
+@param boolean inEditor = true
 <div class="values">
   <div>
     <h3>${evidence.whole() ? "Input" : "Start of the input"}</h3>
@@ -14,12 +15,12 @@
   @endif
   @if(evidence.actual().isPresent())
   <div>
-    <h3>Yours</h3>
-    <pre class="value" tabindex="0" role="group" aria-label="Yours">@template.platform.html.marked(value = evidence.actual().get(), side = "actual")</pre>
+    <h3>${inEditor ? "Yours" : "Returned"}</h3>
+    <pre class="value" tabindex="0" role="group" aria-label="${inEditor ? "Yours" : "Returned"}">@template.platform.html.marked(value = evidence.actual().get(), side = "actual")</pre>
   </div>
   @endif
 </div>
-@if(evidence.whole())
+@if(inEditor && evidence.whole())
 <button type="button" class="small" data-take="${evidence.id()}" aria-label="Use as input: ${evidence.title()}" title="Copy this input to the Your input tab">${Icons.of("play")}Use as input</button>
 @endif
-@template.platform.report.pictures(json = evidence.pictures())
+@if(inEditor)@template.platform.report.pictures(json = evidence.pictures())@endif

@@ -14,6 +14,9 @@ import onsite.exercise.interview.Level;
 /// @param at when it was assigned
 /// @param classroom the number of its class; empty for the whole group
 public record Assignment(long n, String title, Task task, LocalDate due, Instant at, Optional<Long> classroom) {
+    /// After this many days, an assignment disappears for everybody, including teachers.
+    public static final int DAYS_AFTER_DUE = 14;
+
     public sealed interface Task {
         /// The only exercises whose progress teachers can see.
         List<ExerciseId> exercises();

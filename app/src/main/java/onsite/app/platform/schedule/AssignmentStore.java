@@ -1,7 +1,9 @@
 package onsite.app.platform.schedule;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +22,8 @@ public final class AssignmentStore {
             "list", Assignment.ExerciseList.class,
             "plan", Assignment.Plan.class,
             "loop", Assignment.Loop.class);
+
+    private static final Duration UNDO_MAX = Duration.ofMinutes(10);
 
     private final Store store;
 
@@ -85,12 +89,20 @@ public final class AssignmentStore {
                 Optional.ofNullable(row.getColumn("class", Long.class)));
     }
 
-    /// @param withdrawn false restores it
     /// @return whether there is such an assignment
-    public boolean setWithdrawn(long n, boolean withdrawn) {
-        return store.update(
-                        GroupScope.ACCOUNTS, "update assignments set withdrawn = ? where n = ?", withdrawn ? 1 : 0, n)
-                == 1;
+    public boolean withdraw(long n, Instant now) {
+        String update = "update assignments set withdrawn = 1,"
+                + " withdrawn_at = case when withdrawn = 1 then withdrawn_at else ? end where n = ?";
+        return store.update(GroupScope.ACCOUNTS, update, now, n) == 1;
+    }
+
+    /// After [#UNDO_MAX], it counts as assigned anew, because what members did meanwhile was private practice.
+    ///
+    /// @return whether there is such an assignment
+    public boolean restore(long n, Instant now) {
+        String update = "update assignments set withdrawn = 0,"
+                + " at = case when withdrawn = 1 and withdrawn_at < ? then ? else at end where n = ?";
+        return store.update(GroupScope.ACCOUNTS, update, now.minus(UNDO_MAX), now, n) == 1;
     }
 
     public void setDue(long n, LocalDate due) {
@@ -103,11 +115,11 @@ public final class AssignmentStore {
                 .map(shares -> shares == 1);
     }
 
-    /// Refusing also ends the consent of [#setCompletionConsent].
+    /// Refusing also ends the consents of [#setCompletionConsent] and [#setCodeConsent].
     public void setConsent(PersonId person, boolean shares, Instant at) {
         String upsert = "insert into consents (person, shares, at) values (?, ?, ?)"
                 + " on conflict (person) do update set shares = excluded.shares, at = excluded.at,"
-                + " completion = consents.completion * excluded.shares";
+                + " completion = consents.completion * excluded.shares, code = consents.code * excluded.shares";
         store.update(GroupScope.ACCOUNTS, upsert, person.n(), shares ? 1 : 0, at);
     }
 
@@ -119,6 +131,30 @@ public final class AssignmentStore {
 
     public boolean sharesCompletion(PersonId person) {
         return store.number("select count(*) from consents where person = ? and completion = 1", person.n()) > 0;
+    }
+
+    /// Lets teachers read a person's code for assigned exercises. Does nothing unless the person shares their progress.
+    public void setCodeConsent(PersonId person, boolean shares, Instant at) {
+        String update = "update consents set code = ?, at = ? where person = ? and shares = 1";
+        store.update(GroupScope.ACCOUNTS, update, shares ? 1 : 0, at, person.n());
+    }
+
+    public boolean sharesCode(PersonId person) {
+        return store.number("select count(*) from consents where person = ? and code = 1", person.n()) > 0;
+    }
+
+    /// When each person who shares code got this assignment. Their earlier code is private.
+    public Map<PersonId, Instant> codeSince(Assignment assignment) {
+        String query = assignment
+                .classroom()
+                .map(n -> "select person, e.at from consents join enrollments e using (person) where class = " + n + " and")
+                .orElse("select person, 0 from consents where");
+        Map<PersonId, Instant> since = new HashMap<>();
+        store.list(query + " code = 1", (row, _) -> Map.entry(new PersonId(row.getLong(1)), row.getLong(2)))
+                .forEach(joined -> since.put(
+                        joined.getKey(),
+                        Instant.ofEpochMilli(Math.max(joined.getValue(), assignment.at().toEpochMilli()))));
+        return since;
     }
 
     public Store store() {

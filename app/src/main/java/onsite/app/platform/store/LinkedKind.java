@@ -38,7 +38,8 @@ public enum LinkedKind implements KebabCaseEnum {
     PASTED_QUESTION,
     PASTED_PROBLEM,
     PASTED_DESIGN,
-    NOTE;
+    NOTE,
+    COMMENT;
 
     /// See [JournalEntryKind#word].
     public String word() {

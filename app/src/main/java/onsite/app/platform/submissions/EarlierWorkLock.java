@@ -52,7 +52,7 @@ public record EarlierWorkLock(MockRoundHistory rounds, Clock clock) {
     }
 
     /// @throws RefusalException if it's hidden
-    StoredSubmission require(StoredSubmission stored) {
+    public StoredSubmission require(StoredSubmission stored) {
         if (hidesTests(stored)) {
             throw Refusals.conflict(
                     "Hidden during your assessment", "You'll see this submission's tests when the assessment ends.");

@@ -40,6 +40,11 @@ public record RequestIdentity(Optional<GroupInfo> group, Optional<Member> member
         return inGroup() && member.isEmpty();
     }
 
+    /// Whether this is a member of a group who doesn't teach.
+    public boolean hasTeachers() {
+        return member.isPresent() && !is(Role.TEACHER);
+    }
+
     /// Whether this is a member with that role or a higher one.
     public boolean is(Role role) {
         return member.filter(it -> it.role().includes(role)).isPresent();

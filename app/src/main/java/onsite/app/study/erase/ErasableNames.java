@@ -62,6 +62,7 @@ public final class ErasableNames {
             case CODE -> "Code";
             case CONVERSATION -> "Tutor conversation";
             case NOTE -> "Note";
+            case COMMENT -> "Comment";
             case LIST -> "List";
             case QUESTION -> "Pasted question";
             case PROBLEM -> "Pasted coding question";

@@ -37,6 +37,7 @@ public record EraseWarning(Erasable.Type type, String name) {
             case CODE -> "your code for " + name;
             case NOTE -> "your note on " + name;
             case CONVERSATION -> "your conversation with the tutor about " + name;
+            case COMMENT -> "the comment “" + name + "”";
             case IMPORT -> "the undone import of " + name;
             case QUESTION, PROBLEM, DESIGN -> "your question “" + name + "”";
             case PREFERENCES, SIGNATURE, PLAN -> "your " + noun;
@@ -53,7 +54,7 @@ public record EraseWarning(Erasable.Type type, String name) {
             case ROUND ->
                 "Erasing a round removes its conversation, code, drawings, transcripts, feedback, grade and retries.";
             case CODE ->
-                "Erasing code removes every submission and draft for the exercise, with their ratings. Code from rounds"
+                "Erasing code removes every submission and draft for the exercise, with their ratings and comments. Code from rounds"
                         + " stays with those rounds.";
             case CONVERSATION ->
                 "Erasing a conversation removes every question and reply. The hints you used still count.";
@@ -72,6 +73,7 @@ public record EraseWarning(Erasable.Type type, String name) {
             case IMPORT ->
                 "Erasing an import removes what it added, including pictures and code. Anything that's still on your"
                         + " pages stays, such as what you've practiced or changed since.";
+            case COMMENT -> "Your teachers can't read an erased comment anymore, either.";
             case NOTE, LIST, EXERCISE, WIN, APPLICATION, PAY, NEGOTIATION, PREFERENCES, SIGNATURE, PLAN, DRAFT ->
                 "Erasing removes all earlier versions, too.";
         };

@@ -166,7 +166,9 @@ final class Belongings {
         owner.send(owner.to("/api/v1/drafts/two-sum/python").PUT(draft));
         var judged = owner.post("/api/v1/submissions", ApiClient.body("two-sum", "python", source));
         String id = ApiClient.json(judged).path("id").asText();
-        own(id, List.of("/submissions/{id}", "/api/v1/submissions/{id}"));
+        own(id, List.of("/submissions/{id}", "/api/v1/submissions/{id}", "/shared/{id}"));
+        things.add(new Thing("/teaching/work/{member}/{id}", "/teaching/work/" + member.id() + "/" + id, ""));
+        common("/teaching/comments/{id}", "none");
         Judgement mistake = group.store()
                 .submissions()
                 .find(new SubmissionId(id))

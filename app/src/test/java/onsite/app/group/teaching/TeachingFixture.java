@@ -2,6 +2,7 @@ package onsite.app.group.teaching;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -9,6 +10,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -69,7 +71,7 @@ abstract class TeachingFixture {
 
     @BeforeEach
     void emptyTheGroup() {
-        assignments.dueSince(LocalDate.EPOCH).forEach(old -> assignments.setWithdrawn(old.n(), true));
+        assignments.dueSince(LocalDate.EPOCH).forEach(old -> assignments.withdraw(old.n(), NOW));
         var classrooms = new ClassroomStore(store);
         classrooms.all().forEach(old -> classrooms.remove(old.n()));
         new MemberStore(store)
@@ -91,6 +93,27 @@ abstract class TeachingFixture {
         } catch (Exception e) {
             throw new AssertionError(e);
         }
+    }
+
+    static long assign(String... exercises) throws Exception {
+        var body = new StringBuilder("due=" + DUE);
+        for (String exercise : exercises) {
+            body.append("&exercise=").append(ExerciseId.of(exercise).text());
+        }
+        return assigned(teacher.send(teacher.to("/teaching/list")
+                .POST(BodyPublishers.ofString(body.toString()))
+                .header("Content-Type", "application/x-www-form-urlencoded")));
+    }
+
+    static long assign(String type, Map<String, String> more) throws Exception {
+        Map<String, String> fields = new HashMap<>(Map.of("due", DUE, "level", "senior"));
+        fields.putAll(more);
+        return assigned(teacher.form("/teaching/" + type, fields));
+    }
+
+    private static long assigned(HttpResponse<String> response) {
+        assertThat(location(response)).isEqualTo("/teaching");
+        return assignments.dueSince(TODAY).getLast().n();
     }
 
     static ApiClient sharing(String name) throws Exception {
@@ -118,17 +141,22 @@ abstract class TeachingFixture {
         }
     }
 
-    void submit(String name, String exercise, Verdict verdict) {
-        run(name, exercise, verdict, new TestScope.All(), later());
+    SubmissionId submit(String name, String exercise, Verdict verdict) {
+        return run(name, exercise, verdict, new TestScope.All(), later());
     }
 
-    void run(String name, String exercise, Verdict verdict, TestScope scope, Instant at) {
+    SubmissionId run(String name, String exercise, Verdict verdict, TestScope scope, Instant at) {
+        return run(name, exercise, verdict, scope, at, PRIVATE, "[[3,3],6]");
+    }
+
+    SubmissionId run(
+            String name, String exercise, Verdict verdict, TestScope scope, Instant at, String code, String input) {
         ExerciseId id = ExerciseId.of(exercise);
         var submission =
-                new Submission(id, Language.JAVA, new TreeMap<>(Map.of("Solution.java", PRIVATE)), Optional.empty());
+                new Submission(id, Language.JAVA, new TreeMap<>(Map.of("Solution.java", code)), Optional.empty());
         var failure = new Judgement.Failure(
                 "twins",
-                Optional.of("[[3,3],6]"),
+                Optional.of(input),
                 Optional.of("[0,1]"),
                 Optional.of(PRIVATE),
                 Optional.empty(),
@@ -153,6 +181,7 @@ abstract class TeachingFixture {
             store.submissions().accept(person, run, submission, scope, at);
             store.submissions().judged(run, judgement, at);
         });
+        return run;
     }
 
     static String location(HttpResponse<String> response) {

@@ -2,16 +2,15 @@ package onsite.app.group.teaching;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import onsite.app.ApiClient;
+import onsite.app.group.people.MemberStore;
 import onsite.app.platform.registry.PracticeEntry;
 import onsite.app.platform.registry.PracticeEntryLog;
 import onsite.app.platform.rounds.InterviewLoopState;
@@ -20,6 +19,7 @@ import onsite.app.platform.schedule.Assignment;
 import onsite.app.platform.schedule.StoredInterviewTarget;
 import onsite.app.platform.store.Journal;
 import onsite.app.platform.store.SessionId;
+import onsite.app.platform.web.Member;
 import onsite.app.platform.web.Role;
 import onsite.coach.memory.Rating;
 import onsite.exercise.ExerciseId;
@@ -52,7 +52,7 @@ class TeachingTest extends TeachingFixture {
 
         HttpResponse<String> page = teacher.get("/teaching");
         assertThat(text(page))
-                .contains("2 people are stuck on Two Sum", "Both get Wrong Answer on this test")
+                .contains("2 people are stuck on Two Sum", "Both get Wrong Answer on the same input")
                 .contains("Input nums = [3,3]", "target = 6", "Expected [0,1]")
                 .contains("1 done, 2 stuck, nothing yet from 1")
                 .contains("Stuck with Wrong Answer: Émile and Zoe");
@@ -358,7 +358,7 @@ class TeachingTest extends TeachingFixture {
 
         group.signedIn("=1+1;@\"x\"").form("/assignments/consent", Map.of("share", "no", "completion", "yes"));
         group.signedIn("Zoë").form("/assignments/consent", Map.of("share", "yes", "completion", "yes"));
-        assertThat(teacher.get(path + ".csv").body().lines())
+        assertThat(teacher.get(path + ".csv").body().lines().map(line -> line.replaceFirst(",\"[^\"]*\"$", "")))
                 .containsExactlyInAnyOrder(
                         "\ufeff\"Name\",\"Status\",\"Exercises done\",\"Exercises assigned\"",
                         "\"'=1+1;'@\"\"x\"\"\",\"Not shared\",\"\",\"\"",
@@ -372,6 +372,20 @@ class TeachingTest extends TeachingFixture {
         assertRow(ada, path, "Not shared");
         answer(ada, "yes");
         assertRow(ada, path, "Not shared");
+    }
+
+    @Test
+    void aRowOfTheCsvKeepsItsIdWhenTheNameChanges() throws Exception {
+        String path = "/teaching/" + assign("two-sum") + "/finished.csv";
+        ApiClient ada = sharing("Ada");
+        Member member = group.member("Ada", Role.MEMBER);
+        assertThat(text(ada.get("/assignments"))).contains("next to your name and member ID");
+        String before = teacher.get(path).body();
+
+        new MemberStore(store).setName(member.person(), "Ada King");
+
+        assertThat(before).contains("\"Member ID\"", "\"Ada\"", member.id());
+        assertThat(teacher.get(path).body()).isEqualTo(before.replace("\"Ada\"", "\"Ada King\""));
     }
 
     private static void assertRow(ApiClient ada, String path, String words) throws Exception {
@@ -418,27 +432,6 @@ class TeachingTest extends TeachingFixture {
             fewest = Math.min(fewest, store.queries() - before);
         }
         return fewest;
-    }
-
-    private static long assign(String... exercises) throws Exception {
-        var body = new StringBuilder("due=" + DUE);
-        for (String exercise : exercises) {
-            body.append("&exercise=").append(ExerciseId.of(exercise).text());
-        }
-        return assigned(teacher.send(teacher.to("/teaching/list")
-                .POST(BodyPublishers.ofString(body.toString()))
-                .header("Content-Type", "application/x-www-form-urlencoded")));
-    }
-
-    private static long assign(String type, Map<String, String> more) throws Exception {
-        Map<String, String> fields = new HashMap<>(Map.of("due", DUE, "level", "senior"));
-        fields.putAll(more);
-        return assigned(teacher.form("/teaching/" + type, fields));
-    }
-
-    private static long assigned(HttpResponse<String> response) {
-        assertThat(location(response)).isEqualTo("/teaching");
-        return assignments.dueSince(TODAY).getLast().n();
     }
 
     private static Journal journal(String name) {

@@ -214,7 +214,7 @@ class PlanMigrationTest {
         InterviewSchedule schedule = schedule(store, "meta");
         assertThat(schedule.ahead()).extracting(UpcomingInterview::address).containsExactly("/plan");
 
-        assignments.setWithdrawn(assignments.dueSince(DATE).getFirst().n(), true);
+        assignments.withdraw(assignments.dueSince(DATE).getFirst().n(), Instant.EPOCH);
 
         assertThat(schedule.ahead()).extracting(UpcomingInterview::name).containsExactly("Meta interview");
         assertThat(applications(store)).isEmpty();

@@ -22,6 +22,7 @@ import onsite.app.TestContent;
 import onsite.app.TestContext;
 import onsite.app.career.applications.ApplicationEntries;
 import onsite.app.career.offers.OfferEntries;
+import onsite.app.group.sharing.Comment;
 import onsite.app.platform.registry.ExerciseNote;
 import onsite.app.platform.registry.HintLog;
 import onsite.app.platform.registry.TutorExchange;
@@ -94,6 +95,11 @@ class EveryTypeErasesTest {
             case NOTE -> {
                 type("/drafts/note.problem:lru-cache", word);
                 yield saved("/notes/problem/lru-cache", Map.of("markdown", word), word);
+            }
+            case COMMENT -> {
+                var comment = new Comment("Mara", "1", true, "", 0, word);
+                journal.entries(Comment.KIND).put("1".repeat(26) + "/" + "2".repeat(26), comment, Instant.now());
+                yield word;
             }
             case LIST -> saved("/lists", Map.of("name", word, "text", "Two Sum"), word);
             case QUESTION -> saved("/paste", Map.of("text", word), word);

@@ -26,6 +26,7 @@ final class RestoreCheck {
             if (state.state(IDENTITY).filter(known -> !known.equals(identity)).isPresent()) {
                 List.of("tickets", "consents", "model_consents", "feedback_consents")
                         .forEach(table -> store.update("delete from " + table));
+                store.update("update threads set shared = 0");
                 store.update("update round_links set withdrawn = 1");
                 skipNumbers(store);
                 LoggerFactory.getLogger(RestoreCheck.class)

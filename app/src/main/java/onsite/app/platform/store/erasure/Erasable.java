@@ -33,6 +33,8 @@ public record Erasable(Type type, String id, String name, boolean deleted, Insta
         CODE("code"),
         CONVERSATION(LinkedKind.TUTOR.word()),
         NOTE(LinkedKind.NOTE.word()),
+        /// A teacher's comment on the person's work, or their reply.
+        COMMENT(LinkedKind.COMMENT.word()),
         LIST(LinkedKind.OWN_LIST.word()),
         QUESTION(LinkedKind.PASTED_QUESTION.word()),
         PROBLEM(LinkedKind.PASTED_PROBLEM.word()),

@@ -56,7 +56,7 @@ final class ErasableFinder {
             case DECK -> decks();
             case CARD -> cards();
             case STORY -> written(type, text("/title"));
-            case WIN -> written(type, text("/text"));
+            case WIN, COMMENT -> written(type, text("/text"));
             case APPLICATION -> applications();
             case OFFER, PAY -> written(type, text("/fields/company"));
             case NEGOTIATION -> written(type, text("/offer/company"));

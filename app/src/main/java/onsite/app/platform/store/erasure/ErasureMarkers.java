@@ -78,7 +78,7 @@ final class ErasureMarkers {
                         .collect(Collectors.toSet()));
             case EXERCISE -> practice(Set.of(ExerciseId.OWN + ":" + id));
             case STORY, APPLICATION, OFFER, NEGOTIATION -> Erasure.randomIds(id).map(Erasure::fingerprint);
-            case CONVERSATION, NOTE, LIST, QUESTION, PROBLEM, DESIGN, WIN, PAY, PREFERENCES, SIGNATURE, PLAN, IMPORT ->
+            case CONVERSATION, NOTE, COMMENT, LIST, QUESTION, PROBLEM, DESIGN, WIN, PAY, PREFERENCES, SIGNATURE, PLAN, IMPORT ->
                 Stream.empty();
         };
     }

@@ -25,7 +25,7 @@ public record PersonEraser(Store store) {
         store.journal(person).trash().bin().ifPresent(this::remove);
         store.update(
                 "delete from judgements where submission in (select id from submissions where person = ?)", person.n());
-        for (String table : List.of("submissions", "drafts", "entries")) {
+        for (String table : List.of("submissions", "drafts", "entries", "threads")) {
             store.update("delete from " + table + " where person = ?", person.n());
         }
     }

@@ -1,22 +1,20 @@
-package onsite.app.exercises.codereview;
+package onsite.app.platform.html;
 
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import onsite.codebase.change.ChangeEvent;
-import onsite.codebase.change.ChangeReview;
-import onsite.codebase.change.PullRequest;
+import java.util.Map;
 import onsite.codebase.diff.CodeDiff;
 
-/// A file of a pull request, with all its lines.
+/// A file under review, with all its lines. `reviewed-file.jte` shows it, with comments below their lines.
 public record ReviewedFile(String name, CodeDiff diff) {
-
     /// The changed ones come first.
-    public static List<ReviewedFile> of(PullRequest change) {
-        return change.head().entrySet().stream()
+    ///
+    /// @param before file contents by name, like `after`
+    public static List<ReviewedFile> of(Map<String, String> before, Map<String, String> after) {
+        return after.entrySet().stream()
                 .map(file -> new ReviewedFile(
-                        file.getKey(),
-                        CodeDiff.unfolded(change.base().getOrDefault(file.getKey(), ""), file.getValue())))
+                        file.getKey(), CodeDiff.unfolded(before.getOrDefault(file.getKey(), ""), file.getValue())))
                 .sorted(Comparator.comparing((ReviewedFile file) -> !file.isChanged())
                         .thenComparing(ReviewedFile::isMain))
                 .toList();
@@ -35,9 +33,7 @@ public record ReviewedFile(String name, CodeDiff diff) {
         return row.after().isEmpty() ? 0 : Integer.parseInt(row.after());
     }
 
-    public List<ChangeEvent.Comment> comments(ChangeReview review) {
-        return review.comments().stream()
-                .filter(each -> each.file().equals(name))
-                .toList();
+    public boolean hasLine(int number) {
+        return number > 0 && diff.rows().stream().anyMatch(row -> line(row) == number);
     }
 }
