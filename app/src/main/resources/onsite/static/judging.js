@@ -95,6 +95,7 @@ export function follow(id, { onStep, onVerdict, onExplained, onLoss, onAccepted 
     events.addEventListener("error", () => {
       // Browsers don't reconnect after a 502 or 503, which a group's servers send while one of them restarts.
       stop();
+      dispatchEvent(new Event("onsite:disconnected"));
       failures += 1;
       if (failures > RETRIES_MAX) return lose("lost");
       if (!shown) onStep("Connection lost. Reconnecting…", 0);

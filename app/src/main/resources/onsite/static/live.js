@@ -66,6 +66,7 @@ export function openLine(path, { onOpen = () => {}, onMessage, onLost = () => {}
     clearTimeout(silence);
     socket.onopen = socket.onmessage = socket.onclose = null; // a dead connection takes minutes to close
     socket.close();
+    dispatchEvent(new Event("onsite:disconnected"));
     onLost();
     setTimeout(open, wait);
     wait = Math.min(2 * wait, WAIT_MAX, patience / 4);

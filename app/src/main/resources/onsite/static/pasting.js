@@ -1,16 +1,6 @@
 // Puts a chosen file into the text area, in whatever encoding a spreadsheet saved it, and keeps the preview up to date.
 import { takeParts } from "./page.js";
-import { forgetFile, isOfficeFile, readFile } from "./shared/file-text.js";
-
-function decode(bytes) {
-  if ((bytes[0] === 0xff && bytes[1] === 0xfe) || (bytes[0] !== 0 && bytes[1] === 0)) return new TextDecoder("utf-16le").decode(bytes);
-  if ((bytes[0] === 0xfe && bytes[1] === 0xff) || (bytes[0] === 0 && bytes[1] !== 0)) return new TextDecoder("utf-16be").decode(bytes);
-  try {
-    return new TextDecoder("utf-8", { fatal: true }).decode(bytes);
-  } catch {
-    return new TextDecoder("windows-1252").decode(bytes);
-  }
-}
+import { decode, forgetFile, isOfficeFile, readFile } from "./shared/file-text.js";
 
 const byId = (id) => document.getElementById(id);
 const form = byId("importing");

@@ -259,7 +259,8 @@ class FormDraft {
     event.stopImmediatePropagation();
     if (!(await this.#prepare())) return this.#part("conflict").scrollIntoView({ block: "nearest" });
     const response = await fetch(this.draft.address).catch(() => null);
-    if (!response || (isTemporary(response.status) && response.status !== 401)) return this.#say("Onsite isn't responding. Your draft is safe, so try again in a moment.");
+    if (response?.status === 401) return; // signed-out.js says so
+    if (!response || isTemporary(response.status)) return this.#say("Onsite isn't responding. Your draft is safe, so try again in a moment.");
     const refusal = response.status === 409 ? await response.json() : null;
     if (refusal?.title === "Outdated page") return this.#say(refusal.detail);
     if (!this.draft.isSaved() && !this.draft.state().refused) return this.#part("unsaved").scrollIntoView({ block: "nearest" });

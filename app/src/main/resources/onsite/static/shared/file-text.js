@@ -4,6 +4,17 @@
 
 let latest = 0;
 
+/** Reads a text file in whatever encoding a spreadsheet saved it. @param {Uint8Array} bytes */
+export function decode(bytes) {
+  if ((bytes[0] === 0xff && bytes[1] === 0xfe) || (bytes[0] !== 0 && bytes[1] === 0)) return new TextDecoder("utf-16le").decode(bytes);
+  if ((bytes[0] === 0xfe && bytes[1] === 0xff) || (bytes[0] === 0 && bytes[1] !== 0)) return new TextDecoder("utf-16be").decode(bytes);
+  try {
+    return new TextDecoder("utf-8", { fatal: true }).decode(bytes);
+  } catch {
+    return new TextDecoder("windows-1252").decode(bytes);
+  }
+}
+
 /** Whether it's a zip or an old Office file. @param {File} file */
 export async function isOfficeFile(file) {
   const start = new Uint8Array(await file.slice(0, 4).arrayBuffer()).join();

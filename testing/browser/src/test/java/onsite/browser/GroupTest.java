@@ -4,6 +4,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -98,6 +99,50 @@ class GroupTest {
             assertThat(page.locator("#saved")).hasText("Saved");
             page.reload();
             assertThat(visit.editor()).hasText("// " + link);
+        }
+    }
+
+    @Tag("long")
+    @Test
+    void textOutlivesASignInThatEnds(Stage stage, @TempDir Path home) {
+        String database = TestPostgreSql.newDatabase();
+        String first;
+        try (Store store = Store.open(database)) {
+            first = new AuthTokenStore(store).invite(Optional.empty(), Role.ADMINISTRATOR, "", Instant.now());
+        }
+        try (Onsite onsite = Onsite.forGroup(home, database);
+                Visit visit = stage.visit(onsite).expectRefusals()) {
+            Page page = visit.open("/join/" + first).page();
+            join(visit, "Mara");
+
+            visit.openProblem("two-sum");
+            page.context().clearCookies();
+            visit.paste("// typed while signed out");
+            assertThat(page.locator("#unsaved")).containsText("You're signed out");
+            signInThrough(page.locator("#signed-out a"), "**/problems/two-sum*");
+            assertThat(page.locator("#saved")).hasText("Saved");
+            page.reload();
+            assertThat(visit.editor()).hasText("// typed while signed out");
+
+            visit.open("/people");
+            page.getByLabel("Who do you want to invite?").fill("Ines");
+            page.context().clearCookies();
+            visit.button("Create invitations").click();
+            assertThat(page.locator("#typed")).hasText("Ines");
+            visit.seeNoBarrier("a form that was sent while signed out");
+            signInThrough(page.locator("main a"), "**/people");
+            visit.button("Send it again").click();
+            assertThat(page.locator("#secret")).containsText("/join/");
+        }
+    }
+
+    /// Signs in as Mara in the tab that the link opens, and closes it once it shows the page that she came from.
+    private static void signInThrough(Locator link, String origin) {
+        try (Page tab = link.page().context().waitForPage(link::click)) {
+            tab.locator("#email").fill("mara@example.org");
+            tab.locator("#password").fill(PASSWORD);
+            tab.locator("#password").press("Enter");
+            tab.waitForURL(origin);
         }
     }
 

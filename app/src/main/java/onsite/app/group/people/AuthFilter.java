@@ -12,9 +12,12 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import onsite.app.platform.text.RefusalException;
+import onsite.app.platform.text.RefusalReason;
 import onsite.app.platform.text.Refusals;
 import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.GroupInfo;
+import onsite.app.platform.web.JournalFilter;
 import onsite.app.platform.web.Member;
 import onsite.app.platform.web.RequestIdentity;
 import onsite.app.platform.web.Role;
@@ -22,9 +25,10 @@ import onsite.app.platform.web.RouteAccess;
 import onsite.app.platform.web.Routes;
 
 /// Authenticates and authorizes every request and WebSocket on a group's server.
-record AuthFilter(GroupInfo group, MemberStore members, Clock clock) implements Routes {
+record AuthFilter(GroupInfo group, MemberStore members, Clock clock, SignedOutPage signedOut) implements Routes {
     /// Paths closed to API tokens: a leaked one must not be enough to take over or create accounts.
-    private static final String ACCOUNTS = "(" + AccountPages.PATH + "|" + MemberPages.PATH + ")(/.*)?";
+    private static final String ACCOUNTS =
+            "(" + AccountPages.PATH + "|" + MemberPages.PATH + "|/teaching/classes/[^/]+/(roster|renew))(/.*)?";
 
     private static final String PROOF = "onsite.proof";
     private static final Duration RECHECK = Duration.ofSeconds(5);
@@ -35,10 +39,14 @@ record AuthFilter(GroupInfo group, MemberStore members, Clock clock) implements 
     public void addTo(RoutesConfig routes) {
         routes.before(this::authenticate);
         routes.beforeMatched(context -> {
-            if (needsToSignIn(context)) {
+            boolean needsToSignIn = isAnonymousNavigation(context);
+            if (needsToSignIn && context.method().equals(HandlerType.GET)) {
                 String page = context.queryString() == null ? "" : "?" + context.queryString();
                 String next = context.path().equals("/") ? "" : context.path() + page;
                 context.redirect(FormParams.address("/sign-in", Map.of("next", next)), HttpStatus.SEE_OTHER);
+                context.skipRemainingHandlers();
+            } else if (needsToSignIn && context.method().equals(HandlerType.POST) && context.isFormUrlencoded()) {
+                signedOut.show(context);
                 context.skipRemainingHandlers();
             } else {
                 authorize(context);
@@ -107,20 +115,37 @@ record AuthFilter(GroupInfo group, MemberStore members, Clock clock) implements 
                 .map(header -> header.substring(7).strip());
     }
 
-    private static boolean needsToSignIn(Context context) {
-        String accept = context.header("Accept");
+    /// Whether a browser is about to show the answer as a page. Our scripts name a journal, and need a status instead.
+    private static boolean isAnonymousNavigation(Context context) {
         return RequestIdentity.of(context).isAnonymous()
                 && !context.routeRoles().contains(RouteAccess.ANYONE)
-                && context.method().equals(HandlerType.GET)
-                && accept != null
-                && accept.contains("text/html")
+                && acceptsHtml(context)
+                && context.header(JournalFilter.HEADER) == null
                 && !context.path().startsWith("/api/");
+    }
+
+    private static boolean acceptsHtml(Context context) {
+        return String.valueOf(context.header("Accept")).contains("text/html");
+    }
+
+    private static boolean isApiClient(Context context) {
+        boolean isBrowser = acceptsHtml(context)
+                || context.header(JournalFilter.HEADER) != null
+                || context.header("Sec-Fetch-Site") != null
+                || AuthCookie.SIGN_IN.read(context).isPresent();
+        return token(context).isPresent() || !isBrowser;
     }
 
     private static void authorize(Context context) {
         Set<RouteRole> access = context.routeRoles();
         if (access.contains(RouteAccess.ANYONE)) {
             return;
+        }
+        if (RequestIdentity.of(context).isAnonymous() && isApiClient(context)) {
+            throw new RefusalException(
+                    RefusalReason.NOT_SIGNED_IN,
+                    "Not signed in",
+                    "Send a valid token from your account page in the header Authorization: Bearer TOKEN.");
         }
         Role role = RequestIdentity.of(context).signedIn().role();
         if (token(context).isPresent() && context.path().matches(ACCOUNTS)) {

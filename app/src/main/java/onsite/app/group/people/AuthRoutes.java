@@ -13,7 +13,7 @@ public record AuthRoutes(AppContext app, GroupInfo group, Optional<OidcProvider>
     public void addTo(RoutesConfig routes) {
         var auth = new AuthService(app.store(), app.clock());
         List.of(
-                        new AuthFilter(group, new MemberStore(app.store()), app.clock()),
+                        new AuthFilter(group, new MemberStore(app.store()), app.clock(), new SignedOutPage(app)),
                         new ConcurrentRequestLimiter(),
                         new SignInPages(app, auth, provider),
                         new OidcRoutes(provider, auth),

@@ -2,7 +2,9 @@ package onsite.app.group.people;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import onsite.app.platform.store.PersonId;
 import onsite.app.platform.web.Role;
 import onsite.exercise.KebabCaseEnum;
@@ -10,10 +12,10 @@ import onsite.exercise.KebabCaseEnum;
 /// The metadata of an invitation, reset link, session cookie or API token. The secret itself isn't stored.
 ///
 /// @param n its id in lists
-/// @param person its owner; for an invitation, the sender, or empty if it came from the command line
+/// @param person its owner; for an invitation, the sender, or empty if they have left or it came from the command line
 /// @param role the role that an invitation grants
 /// @param note its creator's description
-/// @param classroom the number of the class that an invitation is for
+/// @param classrooms the numbers of the classes that an invitation is for
 public record AuthToken(
         long n,
         Optional<PersonId> person,
@@ -21,7 +23,18 @@ public record AuthToken(
         String note,
         Instant at,
         Instant expires,
-        Optional<Long> classroom) {
+        Set<Long> classrooms) {
+
+    public AuthToken {
+        classrooms = Set.copyOf(classrooms);
+    }
+
+    /// The same invitation, with the classes of another.
+    AuthToken withClassesOf(AuthToken other) {
+        Set<Long> both = new HashSet<>(classrooms);
+        both.addAll(other.classrooms);
+        return new AuthToken(n, person, role, note, at, expires, both);
+    }
 
     public enum Kind implements KebabCaseEnum {
         INVITATION(14),

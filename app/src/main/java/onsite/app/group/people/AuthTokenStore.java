@@ -5,20 +5,31 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import onsite.app.platform.store.ColumnCodecs;
 import onsite.app.platform.store.GroupScope;
 import onsite.app.platform.store.PersonId;
 import onsite.app.platform.store.Store;
 import onsite.app.platform.web.Role;
-import org.jdbi.v3.core.statement.StatementContext;
 
 /// Stores invitations, reset links, session cookies and API tokens. The database has only their hashes, so a leaked
 /// copy grants no access.
+///
+/// An invitation gets another row for each class that it's added to, so that deleting a class deletes only that class's
+/// row. These rows have the class's number after the hash.
 public final class AuthTokenStore {
     private static final int SECRET_BYTES = 20;
     private static final SecureRandom RANDOM = new SecureRandom();
+
+    /// A row's hash, without the number of a class.
+    private static final String HASH = "substr(hash, 1, 64)";
+
+    /// Matches every row of the invitation with a given number.
+    private static final String SAME_LINK = HASH + " = (select " + HASH + " from tickets where n = ?)";
 
     private final Store store;
 
@@ -45,10 +56,45 @@ public final class AuthTokenStore {
         });
     }
 
-    private String issue(AuthToken.Kind kind, Optional<PersonId> person, Role role, String note, Instant now) {
+    /// Lets an invitation's link enroll its holder in one more class. Idempotent.
+    void addClass(AuthToken invitation, Classroom classroom) {
+        if (!invitation.classrooms().contains(classroom.n())) {
+            String insert = "insert into tickets (hash, class, kind, person, role, note, at, expires) select " + HASH
+                    + " || ?, ?, kind, person, role, note, at, expires from tickets where n = ? on conflict do nothing";
+            store.update(GroupScope.ACCOUNTS, insert, "/" + classroom.n(), classroom.n(), invitation.n());
+        }
+    }
+
+    /// Ends the invitation, unless its holder was also invited to the group or to another class.
+    void removeClass(AuthToken invitation, Classroom classroom) {
+        String delete = "delete from tickets where class = ? and " + SAME_LINK;
+        store.update(GroupScope.ACCOUNTS, delete, classroom.n(), invitation.n());
+    }
+
+    /// Replaces an invitation's secret, its sender and its dates.
+    ///
+    /// @return the new secret
+    String renew(AuthToken invitation, PersonId sender, Instant now) {
+        String secret = newSecret();
+        store.update(
+                GroupScope.ACCOUNTS,
+                "update tickets set hash = ? || substr(hash, 65), person = ?, at = ?, expires = ? where " + SAME_LINK,
+                ColumnCodecs.hash(secret),
+                sender.n(),
+                now,
+                now.plus(AuthToken.Kind.INVITATION.life()),
+                invitation.n());
+        return secret;
+    }
+
+    private static String newSecret() {
         byte[] bytes = new byte[SECRET_BYTES];
         RANDOM.nextBytes(bytes);
-        String secret = HexFormat.of().formatHex(bytes);
+        return HexFormat.of().formatHex(bytes);
+    }
+
+    private String issue(AuthToken.Kind kind, Optional<PersonId> person, Role role, String note, Instant now) {
+        String secret = newSecret();
         String insert =
                 "insert into tickets (hash, kind, person, role, note, at, expires) values (?, ?, ?, ?, ?, ?, ?)";
         Long owner = person.map(PersonId::n).orElse(null);
@@ -67,7 +113,8 @@ public final class AuthTokenStore {
 
     /// Empty if it has expired, was used or withdrawn, or never existed.
     public Optional<AuthToken> find(AuthToken.Kind kind, String secret, Instant now) {
-        return valid(kind, now, "hash = ?", ColumnCodecs.hash(secret)).stream().findFirst();
+        return valid(kind, now, HASH + " = ?", ColumnCodecs.hash(secret)).stream()
+                .findFirst();
     }
 
     /// Newest first.
@@ -81,11 +128,15 @@ public final class AuthTokenStore {
     }
 
     private List<AuthToken> valid(AuthToken.Kind kind, Instant now, String condition, Object value) {
-        String query = "select * from tickets where kind = ? and expires > ? and " + condition + " order by n desc";
-        return store.list(query, AuthTokenStore::ticket, kind.id(), now, value);
+        String query = "select tickets.*, " + HASH + " as link from tickets where kind = ? and expires > ? and "
+                + condition + " order by n";
+        Map<String, AuthToken> byLink = new LinkedHashMap<>();
+        store.list(query, (row, _) -> Map.entry(row.getString("link"), ticket(row)), kind.id(), now, value)
+                .forEach(row -> byLink.merge(row.getKey(), row.getValue(), AuthToken::withClassesOf));
+        return List.copyOf(byLink.values()).reversed();
     }
 
-    private static AuthToken ticket(ResultSet row, StatementContext unused) throws SQLException {
+    private static AuthToken ticket(ResultSet row) throws SQLException {
         return new AuthToken(
                 row.getLong("n"),
                 Optional.of(row.getLong("person")).filter(n -> n != 0).map(PersonId::new),
@@ -93,12 +144,24 @@ public final class AuthTokenStore {
                 row.getString("note"),
                 Instant.ofEpochMilli(row.getLong("at")),
                 Instant.ofEpochMilli(row.getLong("expires")),
-                Optional.of(row.getLong("class")).filter(n -> n != 0));
+                row.getLong("class") == 0 ? Set.of() : Set.of(row.getLong("class")));
     }
 
     /// @return false if it was already gone
     public boolean withdraw(AuthToken ticket) {
-        return store.update(GroupScope.ACCOUNTS, "delete from tickets where n = ?", ticket.n()) > 0;
+        return store.update(GroupScope.ACCOUNTS, "delete from tickets where " + SAME_LINK, ticket.n()) > 0;
+    }
+
+    /// Revokes the invitations for teachers and administrators that a person has sent.
+    void withdrawPrivilegedInvitations(PersonId sender) {
+        String delete = "delete from tickets where person = ? and kind = ? and role <> ?";
+        store.update(GroupScope.ACCOUNTS, delete, sender.n(), AuthToken.Kind.INVITATION.id(), Role.MEMBER.id());
+    }
+
+    /// Lets the invitations for members that a person has sent outlive that person's account.
+    void detachMemberInvitations(PersonId sender) {
+        String update = "update tickets set person = null where person = ? and kind = ? and role = ?";
+        store.update(GroupScope.ACCOUNTS, update, sender.n(), AuthToken.Kind.INVITATION.id(), Role.MEMBER.id());
     }
 
     public void withdrawAll(PersonId person, AuthToken.Kind kind) {

@@ -3,11 +3,9 @@ package onsite.app.group.people;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import io.javalin.http.HttpStatus;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.html.Form;
 import onsite.app.platform.store.GroupScope;
@@ -20,7 +18,6 @@ import onsite.app.platform.web.RequestIdentity;
 import onsite.app.platform.web.Role;
 import onsite.app.platform.web.RouteAccess;
 import onsite.app.platform.web.Routes;
-import onsite.exercise.text.HumanFormat;
 
 /// Routes for teachers to create classes, and to choose who is in them.
 public final class ClassroomPages implements Routes {
@@ -40,12 +37,6 @@ public final class ClassroomPages implements Routes {
             List<AuthTokenListItem> invitations,
             RosterResult result) {}
 
-    /// @param links new invitations, each after its name; shown only once
-    /// @param summary who needed no new invitation; may be empty
-    public record RosterResult(List<String> links, String summary) {
-        private static final RosterResult NONE = new RosterResult(List.of(), "");
-    }
-
     ClassroomPages(AppContext app) {
         this.app = app;
         this.classrooms = new ClassroomStore(app.store());
@@ -58,6 +49,7 @@ public final class ClassroomPages implements Routes {
         routes.post(PATH, RepeatedForms.once(this::create), RouteAccess.TEACHER);
         routes.get(ONE, context -> show(context, form(context, ""), RosterResult.NONE), RouteAccess.TEACHER);
         routes.post(ONE + "/roster", this::addRoster, RouteAccess.TEACHER);
+        routes.post(ONE + "/renew", this::renew, RouteAccess.TEACHER);
         routes.post(ONE + "/enroll", context -> enroll(context, true), RouteAccess.TEACHER);
         routes.post(ONE + "/unenroll", context -> enroll(context, false), RouteAccess.TEACHER);
         routes.post(ONE + "/withdraw", this::withdraw, RouteAccess.TEACHER);
@@ -92,7 +84,10 @@ public final class ClassroomPages implements Routes {
                 form,
                 students.stream().filter(classroom::has).toList(),
                 students.stream().filter(each -> !classroom.has(each)).toList(),
-                AuthTokenListItem.of(invitations.to(classroom).reversed(), app),
+                AuthTokenListItem.ofInvitations(
+                        invitations.to(classroom).reversed(),
+                        RequestIdentity.of(context).signedIn(),
+                        app),
                 result);
         context.status(form.hasComplaints() ? HttpStatus.UNPROCESSABLE_CONTENT : HttpStatus.OK);
         app.show(context, "group/people/class", classroom.name(), Section.TEACHING, view);
@@ -163,7 +158,7 @@ public final class ClassroomPages implements Routes {
         back(context, classroom(context).n());
     }
 
-    /// Withdraws the invitation in the field `invitation`, or all of the class's.
+    /// Takes this class off the invitation in the field `invitation`, or off all of them.
     private void withdraw(Context context) {
         Classroom classroom = classroom(context);
         String chosen = FormParams.field(context, "invitation");
@@ -172,7 +167,7 @@ public final class ClassroomPages implements Routes {
                         GroupScope.ACCOUNTS,
                         () -> invitations.to(classroom).stream()
                                 .filter(each -> chosen.equals("all") || chosen.equals(String.valueOf(each.n())))
-                                .forEach(new AuthTokenStore(app.store())::withdraw));
+                                .forEach(each -> new AuthTokenStore(app.store()).removeClass(each, classroom)));
         back(context, classroom.n());
     }
 
@@ -181,41 +176,17 @@ public final class ClassroomPages implements Routes {
         List<Invitee> people = RosterParser.read(form);
         if (form.hasComplaints()) {
             show(context, form, RosterResult.NONE);
-        } else {
-            show(
-                    context,
-                    form(context, ""),
-                    app.store().callInTransaction(GroupScope.ACCOUNTS, () -> add(context, people)));
+            return;
         }
+        var inviter = new RosterInviter(app, context);
+        RosterResult result = app.store()
+                .callInTransaction(
+                        GroupScope.ACCOUNTS,
+                        () -> inviter.invite(people, Role.MEMBER, Optional.of(classroom(context))));
+        show(context, form(context, ""), result);
     }
 
-    /// Enrolls those who have an account, and invites the others once, so that a roster can be pasted again.
-    private RosterResult add(Context context, List<Invitee> people) {
-        Classroom classroom = classroom(context);
-        var accounts = new RosterMatcher(students(), people);
-        Map<String, List<AuthToken>> pending =
-                invitations.to(classroom).stream().collect(Collectors.groupingBy(AuthToken::note));
-        List<String> found = new ArrayList<>();
-        List<Invitee> unknown = new ArrayList<>();
-        for (Invitee person : people) {
-            Optional<Member> member = accounts.find(person);
-            if (member.isPresent()) {
-                classrooms.enroll(classroom.n(), member.get().person(), app.now());
-                found.add(member.get().name());
-                pending.getOrDefault(person.note(), List.of()).forEach(new AuthTokenStore(app.store())::withdraw);
-            } else if (!pending.containsKey(person.note())) {
-                unknown.add(person);
-            }
-        }
-        Member sender = RequestIdentity.of(context).signedIn();
-        return new RosterResult(
-                MemberPages.links(context, unknown, true, note -> invitations.send(sender, classroom, note)),
-                summary(found, people.size() - found.size() - unknown.size()));
-    }
-
-    private static String summary(List<String> found, int invited) {
-        String enrolled = found.isEmpty() ? "" : "Added from the group: " + HumanFormat.list(found) + ". ";
-        return enrolled
-                + (invited == 0 ? "" : HumanFormat.count(invited, "person was", "people were") + " already invited.");
+    private void renew(Context context) {
+        show(context, form(context, ""), new RosterInviter(app, context).renew());
     }
 }

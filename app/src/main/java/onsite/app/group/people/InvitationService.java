@@ -15,6 +15,7 @@ public record InvitationService(Store store, Clock clock) {
     public static final int AT_ONCE_MAX = 500;
     static final String PATH = "/join/";
     private static final String FIRST = "The first administrator";
+    private static final String COMMAND_LINE = "From the command line";
 
     /// The path of a new administrator invitation; empty once the group has an administrator.
     public Optional<String> first() {
@@ -25,7 +26,7 @@ public record InvitationService(Store store, Clock clock) {
 
     /// The path of a new invitation that no member sent.
     public String fromCommandLine(Role role) {
-        return send(Optional.empty(), role, "From the command line");
+        return send(Optional.empty(), role, COMMAND_LINE);
     }
 
     /// @param sender empty for the command line
@@ -43,7 +44,7 @@ public record InvitationService(Store store, Clock clock) {
     List<AuthToken> to(Classroom classroom) {
         return new AuthTokenStore(store)
                 .invitations(clock.instant()).stream()
-                        .filter(invitation -> invitation.classroom().equals(Optional.of(classroom.n())))
+                        .filter(invitation -> invitation.classrooms().contains(classroom.n()))
                         .toList();
     }
 
@@ -54,13 +55,32 @@ public record InvitationService(Store store, Clock clock) {
                 : new AuthTokenStore(store).of(member.person(), AuthToken.Kind.INVITATION, clock.instant());
     }
 
+    /// Who an invitation is for. Has no name and no email if it came from the command line.
+    static Invitee invitee(AuthToken invitation) {
+        boolean isUnnamed = invitation.person().isEmpty()
+                && List.of(FIRST, COMMAND_LINE).contains(invitation.note());
+        return Invitee.of(isUnnamed ? "" : invitation.note());
+    }
+
+    /// Whether a member may get a new link for an invitation: only for a role that they could invite somebody to.
+    static boolean mayRenew(Member member, AuthToken invitation) {
+        return (invitation.role() == Role.MEMBER || member.role() == Role.ADMINISTRATOR)
+                && !invitee(invitation).note().isEmpty();
+    }
+
+    /// Ends an invitation's link, and keeps its role and its classes.
+    ///
+    /// @return the path of the new link
+    String renew(Member sender, AuthToken invitation) {
+        return PATH + new AuthTokenStore(store).renew(invitation, sender.person(), clock.instant());
+    }
+
     /// Why a name can't be used yet; empty unless somebody else was invited under it.
     ///
     /// @param own the invitation of the person who wants the name
     Optional<String> objection(String name, Optional<AuthToken> own) {
-        String key = DisplayNames.key(name);
-        Predicate<AuthToken> named = invitation ->
-                DisplayNames.key(Invitee.of(invitation.note()).name()).equals(key);
+        String key = new Invitee(name, "").key();
+        Predicate<AuthToken> named = invitation -> invitee(invitation).key().equals(key);
         boolean reserved = own.filter(named).isEmpty()
                 && new AuthTokenStore(store)
                         .invitations(clock.instant()).stream().anyMatch(named);
@@ -95,7 +115,7 @@ public record InvitationService(Store store, Clock clock) {
                             .forEach(new AuthTokenStore(store)::withdraw);
         }
         Member member = new MemberStore(store).add(name, invitation.role(), clock.instant());
-        invitation.classroom().ifPresent(n -> new ClassroomStore(store).enroll(n, member.person(), clock.instant()));
+        enroll(invitation, member);
         return member;
     }
 
@@ -107,13 +127,16 @@ public record InvitationService(Store store, Clock clock) {
                         .filter(invitation -> enrolls(invitation, member))
                         .ifPresent(invitation -> {
                             new AuthTokenStore(store).withdraw(invitation);
-                            new ClassroomStore(store)
-                                    .enroll(invitation.classroom().orElseThrow(), member.person(), clock.instant());
+                            enroll(invitation, member);
                         }));
+    }
+
+    private void enroll(AuthToken invitation, Member member) {
+        invitation.classrooms().forEach(n -> new ClassroomStore(store).enroll(n, member.person(), clock.instant()));
     }
 
     /// A teacher who tries a student's link doesn't use it up.
     static boolean enrolls(AuthToken invitation, Member member) {
-        return invitation.classroom().isPresent() && member.role() == Role.MEMBER;
+        return !invitation.classrooms().isEmpty() && member.role() == Role.MEMBER;
     }
 }

@@ -8,7 +8,12 @@ import onsite.app.platform.html.Form;
 
 /// One person on a roster. The name or the email may be empty.
 record Invitee(String name, String email) {
-    private static final Pattern EMAIL_IN_LINE = Pattern.compile("[ ,;<(]*+([^ ,;<>()@]++@[^ ,;<>()@]++)[ ,;>)]*");
+    /// An email with the brackets around it. Group 1 is the email alone.
+    static final Pattern EMAIL = Pattern.compile("(?:[<(\\[] *+)?(?<![^\\s,;:<>()\\[\\]\"])'?+"
+            + "([^\\s,;:<>()\\[\\]\"@]++@[\\p{L}\\p{N}_-]++(?:\\.[\\p{L}\\p{N}_-]++)*+)"
+            + "(?!\\.*+[\\p{L}\\p{N}@])[.'>)\\]]*+");
+
+    private static final Pattern LAST_NAME_FIRST = Pattern.compile("^([^,]++), *+(?![JS]r\\.?$|[IV]+$)([^,]++)$");
     private static final int LINE_MAX = 300;
 
     Invitee {
@@ -18,9 +23,28 @@ record Invitee(String name, String email) {
 
     /// Splits a line such as `Ines <ines@example.org>`.
     static Invitee of(String line) {
-        Matcher email = EMAIL_IN_LINE.matcher(AccountFormParser.line(line, LINE_MAX));
+        Matcher email = EMAIL.matcher(AccountFormParser.line(line, LINE_MAX));
         String found = email.find() ? email.group(1) : "";
-        return new Invitee(email.replaceFirst(" "), found);
+        return new Invitee(email.replaceFirst(" ").replaceAll("^[ ,;]+|[ ,;]+$", ""), found);
+    }
+
+    /// Turns `Lee, Noa` into `Noa Lee`, but leaves `Sam King, Jr.` alone.
+    static String firstNameFirst(String name) {
+        return LAST_NAME_FIRST.matcher(name).replaceFirst("$2 $1");
+    }
+
+    /// The different emails in a text.
+    static long countEmails(String text) {
+        return EMAIL.matcher(text)
+                .results()
+                .map(email -> email.group(1).toLowerCase(Locale.ROOT))
+                .distinct()
+                .count();
+    }
+
+    /// Equal for two ways to write the same name.
+    String key() {
+        return DisplayNames.key(firstNameFirst(name));
     }
 
     boolean isTooLong() {

@@ -37,7 +37,7 @@ record MemberAdministration(Store store) {
             new MemberStore(store).setRole(member.person(), role);
             if (!role.includes(member.role())) {
                 // Otherwise they could regain their old role through one of their invitations.
-                new AuthTokenStore(store).withdrawAll(member.person(), AuthToken.Kind.INVITATION);
+                new AuthTokenStore(store).withdrawPrivilegedInvitations(member.person());
                 withdrawResetLinks(member);
             }
             requireAdministrator(member);
@@ -53,6 +53,7 @@ record MemberAdministration(Store store) {
                     "Nothing was deleted", "To delete this account, type its name: " + member.name() + ".");
         }
         store.inTransaction(GroupScope.EVERYTHING, () -> {
+            new AuthTokenStore(store).detachMemberInvitations(member.person());
             new MemberStore(store).remove(member.person());
             withdrawResetLinks(member);
             requireAdministrator(member);

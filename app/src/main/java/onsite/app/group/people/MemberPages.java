@@ -6,7 +6,6 @@ import io.javalin.http.HttpStatus;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.html.Form;
 import onsite.app.platform.store.GroupScope;
@@ -29,8 +28,8 @@ public final class MemberPages implements Routes {
     private final InvitationService invitations;
     private final MemberAdministration roster;
 
-    /// @param links newly created invitations, each after its name if there are several; shown only once
-    public record Everybody(Form form, List<Member> members, List<AuthTokenListItem> invitations, List<String> links) {}
+    public record Everybody(
+            Form form, List<Member> members, List<AuthTokenListItem> invitations, RosterResult result) {}
 
     /// @param link to reset the password, if one was just made
     public record One(Member member, Form form, String link) {}
@@ -44,8 +43,9 @@ public final class MemberPages implements Routes {
 
     @Override
     public void addTo(RoutesConfig routes) {
-        routes.get(PATH, context -> list(context, new Form(Map.of()), List.of()), RouteAccess.TEACHER);
+        routes.get(PATH, context -> list(context, new Form(Map.of()), RosterResult.NONE), RouteAccess.TEACHER);
         routes.post(PATH + "/invitations", this::invite, RouteAccess.TEACHER);
+        routes.post(PATH + "/invitations/renew", this::renew, RouteAccess.TEACHER);
         routes.post(PATH + "/invitations/{n}/withdraw", this::withdraw, RouteAccess.TEACHER);
         routes.get(ONE, context -> show(context, ""), RouteAccess.ADMINISTRATOR);
         routes.post(ONE + "/role", this::setRole, RouteAccess.ADMINISTRATOR);
@@ -54,13 +54,13 @@ public final class MemberPages implements Routes {
         routes.post(ONE + "/remove", this::remove, RouteAccess.ADMINISTRATOR);
     }
 
-    private void list(Context context, Form form, List<String> links) {
+    private void list(Context context, Form form, RosterResult result) {
+        Member reader = RequestIdentity.of(context).signedIn();
         var view = new Everybody(
                 form,
                 new MemberStore(app.store()).all(),
-                AuthTokenListItem.of(
-                        invitations.managedBy(RequestIdentity.of(context).signedIn()), app),
-                links);
+                AuthTokenListItem.ofInvitations(invitations.managedBy(reader), reader, app),
+                result);
         app.show(context, "group/people/people", "People", Section.SETUP, view);
         context.header("Cache-Control", "no-store");
     }
@@ -75,30 +75,17 @@ public final class MemberPages implements Routes {
         var form = new Form(Map.of("names", FormParams.field(context, "names"), "role", role.id()));
         List<Invitee> people = RosterParser.read(form);
         if (form.hasComplaints()) {
-            list(context.status(HttpStatus.UNPROCESSABLE_CONTENT), form, List.of());
+            list(context.status(HttpStatus.UNPROCESSABLE_CONTENT), form, RosterResult.NONE);
             return;
         }
-        List<String> links = app.store()
-                .callInTransaction(
-                        GroupScope.ACCOUNTS,
-                        () -> links(
-                                context,
-                                people,
-                                people.size() > 1,
-                                note -> invitations.send(Optional.of(sender), role, note)));
-        list(context, new Form(Map.of()), links);
+        var inviter = new RosterInviter(app, context);
+        RosterResult result = app.store()
+                .callInTransaction(GroupScope.ACCOUNTS, () -> inviter.invite(people, role, Optional.empty()));
+        list(context, new Form(Map.of()), result);
     }
 
-    /// Invites everyone. The lines have tabs, so that they can be pasted into a spreadsheet for a mail merge.
-    ///
-    /// @param named whether each link follows its name and email
-    /// @param send turns a note into the path of an invitation
-    static List<String> links(Context context, List<Invitee> people, boolean named, UnaryOperator<String> send) {
-        boolean emails = people.stream().anyMatch(person -> !person.email().isEmpty());
-        return people.stream()
-                .map(person -> (named ? person.name() + "\t" + (emails ? person.email() + "\t" : "") : "")
-                        + RequestIdentity.link(context, send.apply(person.note())))
-                .toList();
+    private void renew(Context context) {
+        list(context, new Form(Map.of()), new RosterInviter(app, context).renew());
     }
 
     private void withdraw(Context context) {

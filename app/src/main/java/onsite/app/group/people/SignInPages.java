@@ -15,6 +15,7 @@ import onsite.app.platform.web.PageLayout.Section;
 import onsite.app.platform.web.RequestIdentity;
 import onsite.app.platform.web.RouteAccess;
 import onsite.app.platform.web.Routes;
+import onsite.exercise.text.HumanFormat;
 
 /// The pages for people who aren't signed in: joining, signing in, and choosing a new password.
 public final class SignInPages implements Routes {
@@ -110,27 +111,25 @@ public final class SignInPages implements Routes {
                     "You're signed in as %s. This invitation no longer works, and you don't need it."
                             .formatted(member.get().name()));
         }
-        AuthToken invitation = invitations.open(secret);
-        // Without a sender, the note says where the invitation came from.
-        invite(
-                context,
-                Invitee.of(invitation.person().isPresent() ? invitation.note() : "")
-                        .form());
+        invite(context, InvitationService.invitee(invitations.open(secret)).form());
     }
 
     private void invite(Context context, Form form) {
         String secret = context.pathParam("secret");
         AuthToken invitation = invitations.open(secret);
-        Optional<Classroom> classroom =
-                invitation.classroom().flatMap(n -> new ClassroomStore(app.store()).find(String.valueOf(n)));
+        List<String> classes = new ClassroomStore(app.store())
+                .all().stream()
+                        .filter(classroom -> invitation.classrooms().contains(classroom.n()))
+                        .map(Classroom::name)
+                        .toList();
+        String toClasses = (classes.size() == 1 ? " to the class " : " to the classes ") + HumanFormat.list(classes);
         String invited = invitation
                         .person()
                         .flatMap(new MemberStore(app.store())::find)
                         .map(sender -> sender.name() + " invited you")
                         .orElse("You're invited")
                 + switch (invitation.role()) {
-                    case MEMBER ->
-                        classroom.map(it -> " to the class " + it.name() + ".").orElse(" to practice for interviews.");
+                    case MEMBER -> classes.isEmpty() ? " to practice for interviews." : toClasses + ".";
                     case TEACHER -> " to teach here.";
                     case ADMINISTRATOR -> " to be an administrator.";
                 };
@@ -139,7 +138,7 @@ public final class SignInPages implements Routes {
                 "Join " + RequestIdentity.of(context).group().orElseThrow().name();
         Optional<Member> student =
                 RequestIdentity.of(context).member().filter(member -> InvitationService.enrolls(invitation, member));
-        var view = new Join(form, invited, until, provider("invitation", secret), classroom.isPresent(), student);
+        var view = new Join(form, invited, until, provider("invitation", secret), !classes.isEmpty(), student);
         show(context, "join", title, form, view);
     }
 

@@ -9,16 +9,9 @@
     <h1>${classroom.name()}</h1>
     <p class="lead"><a href="/teaching?class=${classroom.n()}">See its assignments</a></p>
   </header>
-  @if(!view.result().summary().isEmpty())<p class="notice" role="status">${view.result().summary()}</p>@endif
-  @if(!links.isEmpty())
-  @template.group.people.secret(
-      page = path,
-      title = links.size() == 1 ? "Send this link" : "Send each person their link",
-      text = String.join("\n", links),
-      hint = "A link works once, for 14 days. Onsite can't show it again.")
-  @endif
+  @template.group.people.roster-result(result = view.result(), page = path, renew = path + "/renew")
   <form method="post" action="${path}/roster">
-    @template.group.people.roster(form = view.form(), label = "Who is in this class?")
+    @template.group.people.roster(chrome = chrome, form = view.form(), label = "Who is in this class?")
     <div class="row"><button class="${links.isEmpty() ? "primary" : null} big">Add them</button></div>
   </form>
   @if(!view.members().isEmpty())
@@ -48,6 +41,7 @@
         <div>
           <span class="name">${row.note()}</span>
           <span class="time">until ${row.until()}</span>
+          @template.group.people.renew(row = row, action = path + "/renew")
           <button class="small" name="invitation" value="${row.n()}"
               aria-label="Withdraw ${row.note()}">Withdraw</button>
         </div>

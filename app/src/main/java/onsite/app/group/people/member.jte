@@ -34,6 +34,7 @@
     @template.platform.html.fold(title = "Remove from the group", content = @`
     <form class="inside" method="post" action="${path}/remove">
       <p>This deletes the account and its journal for good. Give ${member.name()} a chance to download their data first.</p>
+      @if(member.role() != onsite.app.platform.web.Role.MEMBER)<p>The invitations that they sent to members keep working until you withdraw them.</p>@endif
       <div class="field"><label for="confirmation">Type their name to confirm</label><input type="text" id="confirmation" name="confirmation" autocomplete="off" required></div>
       <div class="row"><button>Delete the account</button></div>
     </form>`)

@@ -8,7 +8,8 @@
 /// administrator remains. All state is in the database, so any server can handle any request.
 ///
 /// [DisplayNames] keeps names apart. [ClassroomPages] puts members into classes, from a roster that [RosterParser]
-/// reads.
+/// reads. [RosterInviter] decides who on it needs an invitation. [SignedOutPage] rescues a form that arrives after its
+/// sender's sign-in has ended.
 ///
 /// `PermissionsTest` tries every route in every role.
 @NullMarked

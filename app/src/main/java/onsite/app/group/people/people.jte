@@ -3,22 +3,16 @@
 @param onsite.app.group.people.MemberPages.Everybody view
 !{boolean manages = chrome.visitor().is(Role.ADMINISTRATOR);}
 @template.platform.web.layout(chrome = chrome, content = @`
-<div class="page narrow sections accounts" data-once>
+<div class="page narrow sections accounts" data-once data-reloads="/people">
   <header>
     <p class="trail"><a href="/account">Your account</a></p>
     <h1>People</h1>
   </header>
-  @if(!view.links().isEmpty())
-  @template.group.people.secret(
-      page = "/people",
-      title = view.links().size() == 1 ? "Send this link" : "Send each person their link",
-      text = String.join("\n", view.links()),
-      hint = "A link works once, for 14 days. Onsite can't show it again.")
-  @endif
+  @template.group.people.roster-result(result = view.result(), page = "/people", renew = "/people/invitations/renew")
   <form method="post" action="/people/invitations">
-    @template.group.people.roster(form = view.form(), label = "Who do you want to invite?")
+    @template.group.people.roster(chrome = chrome, form = view.form(), label = "Who do you want to invite?")
     @if(manages)@template.group.people.roles(chosen = Role.of(view.form().value("role")).orElse(Role.MEMBER))@endif
-    <div class="row"><button class="${view.links().isEmpty() ? "primary" : null} big">Create invitations</button></div>
+    <div class="row"><button class="${view.result().links().isEmpty() ? "primary" : null} big">Create invitations</button></div>
   </form>
   @if(!view.invitations().isEmpty())
   <section aria-labelledby="invited">

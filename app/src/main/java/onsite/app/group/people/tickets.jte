@@ -6,7 +6,8 @@
     <div>
       <span class="name">${row.note()}</span>
       <span class="time">${row.role().equals("member") ? "" : row.role() + ", "}until ${row.until()}</span>
-      <form method="post" action="${path}/${row.n()}/withdraw">
+      <form class="row" method="post" action="${path}/${row.n()}/withdraw">
+        @template.group.people.renew(row = row, action = path + "/renew")
         <button class="small">Withdraw<span class="unseen"> ${row.note()}</span></button>
       </form>
     </div>

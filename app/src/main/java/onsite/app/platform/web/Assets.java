@@ -136,6 +136,8 @@ public final class Assets {
             "editor/sql.js",
             "editor/typing.js",
             "editor/vim.js",
+            "group/roster.js",
+            "group/signed-out.js",
             "incident/shop-line.js",
             "pictures/picture-graphs.js",
             "pictures/picture-scenes.js",

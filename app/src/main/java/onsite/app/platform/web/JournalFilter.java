@@ -16,8 +16,8 @@ import onsite.app.platform.text.Refusals;
 /// Refuses a request from a page that belongs to another journal. `early.js` adds the [PageJournal#id] to every `fetch`
 /// and every form. A program sends none, and isn't checked. Add this after the routes that authenticate.
 public record JournalFilter(Store store) implements Routes {
-    private static final String HEADER = "Onsite-Journal";
-    private static final String FIELD = "onsite-journal";
+    public static final String HEADER = "Onsite-Journal";
+    public static final String FIELD = "onsite-journal";
     private static final String ERASURE_HEADER = "Onsite-Erasure";
 
     /// For a route whose form is too large for Javalin. It parses the form itself, and calls [#checkOwnForm].

@@ -31,7 +31,8 @@ public final class RepeatedForms implements Routes {
     /// In milliseconds, as a field or a header.
     private static final String PAGE_AGE = "onsite-page-age";
 
-    private static final Set<String> CHANGING_FIELDS = Set.of(PAGE_AGE, PageDraft.VERSION_FIELD);
+    private static final Set<String> CHANGING_FIELDS =
+            Set.of(PAGE_AGE, PageDraft.VERSION_FIELD, "onsite-page", "onsite-typed");
     private static final String ATTRIBUTE = RepeatedForms.class.getName();
     private static final String SENT = ATTRIBUTE + ".sent";
 

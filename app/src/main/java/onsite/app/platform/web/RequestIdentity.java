@@ -53,9 +53,6 @@ public record RequestIdentity(Optional<GroupInfo> group, Optional<Member> member
     /// @throws RefusalException if nobody is signed in
     public Member signedIn() {
         return member.orElseThrow(() -> new RefusalException(
-                RefusalReason.NOT_SIGNED_IN,
-                "Not signed in",
-                "Sign in at /sign-in, or send a token from your account page in the"
-                        + " header Authorization: Bearer TOKEN."));
+                RefusalReason.NOT_SIGNED_IN, "Signed out", "You're signed out. Sign in again to continue."));
     }
 }

@@ -10,6 +10,7 @@
 @param boolean bare = false
 <!doctype html>
 <html lang="en">
+!{boolean isMember = chrome.visitor().member().isPresent();}
 <head>
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
@@ -29,6 +30,7 @@
 <link rel="modulepreload" href="${url}">
 @endfor
 @endif
+@if(isMember)<script type="module" src="${chrome.assets().url("group/signed-out.js")}"></script>@endif
 <script type="module" src="${chrome.assets().url("page.js")}"></script>
 @if(script != null)
 <script type="module" src="${chrome.assets().url(script)}"></script>
@@ -63,6 +65,11 @@ ${top}
       aria-label="${settings}" title="${settings}">${Icons.of("settings")}</a>
   </div>
 </header>
+@endif
+@if(isMember)
+<p id="signed-out" class="notice warn unisolated signed-out" role="alert" hidden>
+  You're signed out. Keep this tab open, so that your text stays, and <a href="/sign-in" target="_blank">sign in again in a new tab</a>.
+</p>
 @endif
 @if(!chrome.isolated() && chrome.visitor().inGroup())
 <p id="sandbox" class="notice warn unisolated" role="alert">This server has no sandbox, so it runs no code. Tell whoever runs it.</p>

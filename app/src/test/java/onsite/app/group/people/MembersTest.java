@@ -14,12 +14,14 @@ import java.security.SecureRandom;
 import java.sql.DriverManager;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.stream.Collectors;
 import onsite.app.ApiClient;
 import onsite.app.Ran;
 import onsite.app.RecordedCandidate;
@@ -137,6 +139,8 @@ class MembersTest {
     void anInvitationFillsInWhatItsSenderTyped() throws Exception {
         for (String line : List.of("Noa Lee <Noa@x.example>", "Noa Lee\tnoa@x.example", "noa@x.example, Noa Lee")) {
             assertThat(one.nobody().get(invite(line)).body()).contains("value=\"Noa Lee\"", "value=\"noa@x.example\"");
+            String newest = find("/people/invitations/\\d+/withdraw", mara().get("/people").body());
+            mara().form(newest, Map.of());
         }
         assertThat(one.nobody().get(invite("Lee, Noa")).body()).contains("value=\"Lee, Noa\"");
     }
@@ -364,12 +368,67 @@ class MembersTest {
         assertThat(script.form("/people/invitations/", Map.of("names", "More")).statusCode())
                 .isEqualTo(403);
 
+        for (String action : List.of("roster", "renew")) {
+            assertThat(script.form("/teaching/classes/1/" + action, Map.of()).statusCode())
+                    .isEqualTo(403);
+        }
         String button =
                 find("/account/tokens/\\d+/withdraw", mara().get("/account").body());
         assertThat(one.signedIn("Sam").form(button, Map.of()).statusCode()).isEqualTo(404);
         assertThat(isIn(script)).isTrue();
         mara().form(button, Map.of());
         assertThat(isIn(script)).isFalse();
+    }
+
+    @Test
+    void onlyApiClientsReadAboutTokens() throws Exception {
+        ApiClient browser = one.signedIn("Sol");
+        String journal = journalOf(browser);
+        browser.form("/account/sign-out-everywhere", Map.of());
+        ApiClient script = new ApiClient(one.address(), Map.of("Onsite-Journal", journal)); // the cookie has expired
+
+        ApiClient.assertProblem(script.put("/api/v1/drafts/two-sum/python", "{}"), 401, "You're signed out.");
+        var part = script.send(script.to("/day").header("Accept", "text/html"));
+        assertThat(part.statusCode()).isEqualTo(401);
+        assertThat(part.body()).contains("signed out").doesNotContain("Bearer");
+        ApiClient.assertProblem(one.nobody().get("/api/v1/problems"), 401, "Bearer TOKEN");
+    }
+
+    @Test
+    void aFormOutlivesItsSignInAndOnlyItsAuthorCanSendItAgain() throws Exception {
+        ApiClient before = one.signedIn("Uwe");
+        var fields = Map.of(
+                "text", "Slept <well>", "onsite-journal", journalOf(before), "onsite-page", "/day?x=1");
+        before.form("/account/sign-out-everywhere", Map.of());
+
+        var refused = asPage(before).form("/day/wins", fields);
+
+        assertThat(refused.statusCode()).isEqualTo(401);
+        assertThat(refused.headers().firstValue("Cache-Control")).contains("no-store");
+        var page = Jsoup.parse(refused.body());
+        assertThat(page.text()).contains("You're signed out").doesNotContain("token");
+        assertThat(page.expectFirst("#typed").text()).isEqualTo("Slept <well>");
+        assertThat(page.expectFirst("main a").attr("href")).isEqualTo("/sign-in?next=%2Fday%3Fx%3D1");
+        String action = page.expectFirst("main form").attr("action");
+        Map<String, String> again = page.select("main input").stream()
+                .collect(Collectors.toMap(input -> input.attr("name"), input -> input.attr("value")));
+        assertThat(asPage(one.signedIn("Vic")).form(action, again).statusCode()).isEqualTo(409);
+        assertThat(asPage(one.signedIn("Uwe")).form(action, again).statusCode()).isEqualTo(303);
+        assertThat(one.signedIn("Uwe").get("/day").body()).contains("Slept &lt;well");
+    }
+
+    @Test
+    void aSignedOutFormNeverEchoesAPassword() throws Exception {
+        for (String field : List.of("current", "password", "proof")) {
+            var page = asPage(one.nobody()).form("/account/password", Map.of(field, PASSWORD, "onsite-journal", "x"));
+            assertThat(page.body()).contains("signed out").doesNotContain(PASSWORD);
+        }
+    }
+
+    private static ApiClient asPage(ApiClient client) {
+        Map<String, String> headers = new HashMap<>(client.headers());
+        headers.put("Accept", "text/html");
+        return new ApiClient(client.address(), headers);
     }
 
     @Test
