@@ -49,19 +49,31 @@ final class CompilationCache implements AutoCloseable {
     /// Like [#of], but bypasses the cache.
     static Shared unshared(LanguageSupport language, Problem problem, Submission submission)
             throws IOException, InterruptedException {
+        DriverCode code = driverCode(problem, submission);
         return new Shared(
                 language.current(),
-                adapted(problem, submission),
+                code.withDriver(),
+                code.submission(),
                 problem.signature(),
                 DriverCode.of(problem, submission));
     }
 
     /// The code that's compiled for a submission, which may have been written for another site.
     static Submission adapted(Problem problem, Submission submission) throws IOException {
+        return driverCode(problem, submission).withDriver();
+    }
+
+    /// Like [#adapted], but without a driver that only repeats the call.
+    static Submission calledOnce(Problem problem, Submission submission) throws IOException {
+        DriverCode code = driverCode(problem, submission);
+        return code.onlyRepeats() ? code.submission() : code.withDriver();
+    }
+
+    private static DriverCode driverCode(Problem problem, Submission submission) throws IOException {
         Submission latest = SolutionVersions.latest(submission, problem.signature());
         Submission adapted =
                 GridCharLiteralRewriter.replaced(SignatureAdapters.adapted(problem, latest), problem.signature());
-        return DriverCode.of(problem, adapted).withDriver();
+        return DriverCode.of(problem, adapted);
     }
 
     @Override
@@ -78,6 +90,7 @@ final class CompilationCache implements AutoCloseable {
     static final class Shared implements AutoCloseable {
         private final LanguageSupport language;
         private final Submission submission;
+        private final Submission withoutDriver;
         private final Signature signature;
         private final DriverCode driver;
         private final AtomicInteger users = new AtomicInteger(1);
@@ -85,7 +98,13 @@ final class CompilationCache implements AutoCloseable {
         private volatile Compilation.@Nullable Done<Program> done;
         private @Nullable Compilation<Program> last;
 
-        private Shared(LanguageSupport language, Submission submission, Signature signature, DriverCode driver) {
+        private Shared(
+                LanguageSupport language,
+                Submission submission,
+                Submission withoutDriver,
+                Signature signature,
+                DriverCode driver) {
+            this.withoutDriver = withoutDriver;
             this.driver = driver;
             this.language = language;
             this.submission = submission;
@@ -110,8 +129,7 @@ final class CompilationCache implements AutoCloseable {
             compiling.lockInterruptibly();
             try {
                 Compilation<Program> known = done;
-                Compilation<Program> result =
-                        known == null ? driver.withoutDriverLines(language.compile(submission, signature)) : known;
+                Compilation<Program> result = known == null ? compileNow() : known;
                 if (result instanceof Compilation.Done<Program> compiled) {
                     done = compiled;
                 }
@@ -120,6 +138,15 @@ final class CompilationCache implements AutoCloseable {
             } finally {
                 compiling.unlock();
             }
+        }
+
+        /// The harness can call more solutions than a driver can, so one that only repeats the call gives way to it.
+        private Compilation<Program> compileNow() throws IOException, InterruptedException {
+            Compilation<Program> compilation = language.compile(submission, signature);
+            if (driver.failedInDriver(compilation) && driver.onlyRepeats()) {
+                return language.compile(withoutDriver, signature);
+            }
+            return driver.withoutDriverLines(compilation);
         }
 
         /// Like [#compile], but also reuses a failure, because no verdict depends on it.

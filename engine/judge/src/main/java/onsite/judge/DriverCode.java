@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import onsite.exercise.Driver;
 import onsite.exercise.Judgement.CompilerMessage;
@@ -20,6 +21,7 @@ import onsite.harness.NameMatcher;
 import onsite.judge.source.SourceText;
 import onsite.runner.language.Compilation;
 import onsite.runner.language.Program;
+import onsite.runner.language.StarterCode;
 
 /// Adds a problem's [Driver] to a submission without moving any of its lines, and keeps the driver's own lines out of
 /// what the candidate is told.
@@ -27,8 +29,19 @@ record DriverCode(Driver driver, Signature signature, Submission submission) {
     private static final Pattern TYPE_DECLARATION = Pattern.compile(
             "\\b(?:class|interface|record|struct|type)\\s+(\\w+)\\s*(?:[{:(]|struct|interface|extends|implements)");
 
+    private static final Pattern GO_RECEIVER = Pattern.compile("func\\s*\\([^)]*?(\\w+)\\s*\\)");
+    private static final Pattern TAKES_SELF = Pattern.compile("def\\s+\\w+\\s*\\(\\s*self\\b");
+
     static DriverCode of(Problem problem, Submission submission) {
         return new DriverCode(problem.driver(submission.language()), problem.signature(), submission);
+    }
+
+    /// Whether the driver asks for the signature's own function, and gives nothing. Such a driver repeats the call to
+    /// make it measurable, and the tests also work without it.
+    boolean onlyRepeats() {
+        return driver.callsSolution()
+                && driver.given().isBlank()
+                && driver.starter().strip().equals(StarterCode.of(signature, submission.language()).strip());
     }
 
     Submission withDriver() {
@@ -61,26 +74,54 @@ record DriverCode(Driver driver, Signature signature, Submission submission) {
             return driver.call();
         }
         String name = asked.method().name();
-        Optional<SourceText.Function> function = source.functions().stream()
-                .filter(each -> NameMatcher.alike(each.name(), name))
-                .min(Comparator.comparing(each -> !each.name().equals(name)));
-        if (function.isEmpty()) {
+        Optional<SourceText.Function> found = entryFunction(source, asked.method());
+        if (found.isEmpty()) {
             return driver.call();
         }
+        SourceText.Function function = found.get();
         Language language = submission.language();
-        String spelling = function.get().name();
+        String head = source.bare().substring(function.start());
+        String spelling = function.name();
         String call =
                 language == Language.PYTHON ? driver.call() : driver.call().replace(name + "(", spelling + "(");
+        if (language == Language.GO) {
+            return onReceiver(call, spelling, head);
+        }
         if (SignatureAdapters.declares(source, "Solution")) {
             return call;
         }
-        Optional<String> owner = source.classOf(function.get(), language);
+        Optional<String> owner = source.classOf(function, language);
         if (owner.isPresent()) {
             return call.replace("Solution()", owner.get() + "()");
         }
-        return language == Language.PYTHON
-                ? "class Solution:\n    %1$s = staticmethod(%1$s)\n%2$s".formatted(spelling, call)
-                : call.replace("Solution().", "::"); // C++; the other languages' drivers call functions anyway
+        if (language == Language.PYTHON) {
+            String method = TAKES_SELF.matcher(head).lookingAt() ? spelling : "staticmethod(" + spelling + ")";
+            return "class Solution:\n    %s = %s\n%s".formatted(spelling, method, call);
+        }
+        return call.replace("Solution().", "::"); // C++; the other languages' drivers call functions anyway
+    }
+
+    /// A helper may have almost the same name. The number of parameters decides, and then the spelling.
+    private static Optional<SourceText.Function> entryFunction(SourceText source, Signature.Method asked) {
+        int parameters = asked.parameters().size();
+        return source.functions().stream()
+                .filter(each -> NameMatcher.alike(each.name(), asked.name()))
+                .min(Comparator.comparing((SourceText.Function each) -> each.name().startsWith("_"))
+                        .thenComparing(each -> each.parameters().size() != parameters)
+                        .thenComparing(each -> GO_RECEIVER
+                                .matcher(source.bare().substring(each.start()))
+                                .lookingAt())
+                        .thenComparing(each -> !each.name().equals(asked.name())));
+    }
+
+    /// Calls a Go method on a new value of its type. The driver's own method has the same name, and follows `) `.
+    ///
+    /// @param head the code from the function's declaration on
+    private static String onReceiver(String call, String name, String head) {
+        Matcher receiver = GO_RECEIVER.matcher(head);
+        return receiver.lookingAt()
+                ? call.replaceAll("(?<!\\) )\\b" + name + "\\(", "new(%s).%s(".formatted(receiver.group(1), name))
+                : call;
     }
 
     /// Pasted code may bring its own copy of the given type.
@@ -126,15 +167,24 @@ record DriverCode(Driver driver, Signature signature, Submission submission) {
         if (!(compilation instanceof Compilation.Rejected(List<CompilerMessage> messages))) {
             return compilation;
         }
-        List<CompilerMessage> ofDriver = messages.stream()
-                .filter(each -> each.file().equals(mainFile()) && isDriverLine(each.line()))
-                .toList();
+        List<CompilerMessage> ofDriver =
+                messages.stream().filter(this::isInDriver).toList();
         List<CompilerMessage> own =
                 messages.stream().filter(each -> !ofDriver.contains(each)).toList();
         if (ofDriver.isEmpty() || own.stream().anyMatch(each -> each.error() && each.line() > 0)) {
             return new Compilation.Rejected<>(own);
         }
         return new Compilation.Rejected<>(List.of(CompilerMessage.general(causeOf(ofDriver.getFirst()))));
+    }
+
+    /// Whether the compiler refused the driver's call, as it does for a private method or another parameter type.
+    boolean failedInDriver(Compilation<Program> compilation) {
+        return compilation instanceof Compilation.Rejected(List<CompilerMessage> messages)
+                && messages.stream().anyMatch(this::isInDriver);
+    }
+
+    private boolean isInDriver(CompilerMessage message) {
+        return message.file().equals(mainFile()) && isDriverLine(message.line());
     }
 
     private String causeOf(CompilerMessage inDriver) {

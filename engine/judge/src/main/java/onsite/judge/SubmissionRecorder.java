@@ -40,7 +40,7 @@ public record SubmissionRecorder(ProgramRunner programRunner, Duration cpu) {
         LanguageSupport language = programRunner.support(submission.language());
         try (var _ = programRunner.acquire(owner)) {
             return switch (language.compileForRecording(
-                    CompilationCache.adapted(problem, submission),
+                    CompilationCache.calledOnce(problem, submission),
                     FormerName.taskFor(problem, submission).signature())) {
                 case Compilation.Rejected(List<CompilerMessage> messages) -> {
                     CompilerMessage first = messages.stream()

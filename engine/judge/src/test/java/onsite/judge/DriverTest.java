@@ -2,11 +2,13 @@ package onsite.judge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.stream.Stream;
 import onsite.catalog.InputNotation;
 import onsite.exercise.Judgement;
 import onsite.exercise.Language;
 import onsite.exercise.Problem;
+import onsite.exercise.Submission;
 import onsite.exercise.TestScope;
 import onsite.exercise.Verdict;
 import onsite.runner.language.StarterCode;
@@ -64,6 +66,131 @@ class DriverTest {
         assertThat(judgement.verdict())
                 .as("%s %s", judgement.failure(), judgement.diagnostics())
                 .isEqualTo(Verdict.ACCEPTED);
+    }
+
+    static Stream<Arguments> helpers() {
+        String body = """
+                if (lo > hi) { return -1; }
+                int mid = (lo + hi) / 2;
+                if (a[mid] == t) { return mid; }
+                return a[mid] < t ? search(a, t, mid + 1, hi) : search(a, t, lo, mid - 1);
+                """;
+        String java = "private int search(int[] a, int t, int lo, int hi) {\n" + body + "}\n";
+        String cpp = "int search(const vector<int>& a, int t, int lo, int hi) {\n" + body + "}\n";
+        String script = body.replace("int mid = (lo + hi) / 2", "const mid = (lo + hi) >> 1");
+        String go = """
+                func search(a []int, t, lo, hi int) int {
+                    if i, ok := slices.BinarySearch(a[lo:hi], t); ok {
+                        return lo + i
+                    }
+                    return -1
+                }
+                """;
+        String python = """
+                def _search(a, t):
+                    i = bisect.bisect_left(a, t)
+                    return i if i < len(a) and a[i] == t else -1
+                """;
+        return Stream.of(
+                Arguments.of(Language.JAVA, """
+                        class Solution {
+                            %s
+                            public int search(int[] a, int t) { return search(a, t, 0, a.length - 1); }
+                        }
+                        """.formatted(java)),
+                Arguments.of(Language.JAVA, """
+                        public class Main {
+                            static class Solution {
+                                %s
+                                int search(int[] a, int t) { return search(a, t, 0, a.length - 1); }
+                            }
+                        }
+                        """.formatted(java)),
+                Arguments.of(Language.JAVA, """
+                        class Solution {
+                            private long search(List<Integer> a, int t) {
+                                return Math.max(-1, Collections.binarySearch(a, t));
+                            }
+                        }
+                        """),
+                Arguments.of(Language.CPP, """
+                        class Solution {
+                            %s
+                        public:
+                            int search(vector<int>& a, int t) { return search(a, t, 0, (int) a.size() - 1); }
+                        };
+                        """.formatted(cpp)),
+                Arguments.of(Language.CPP, """
+                        int search(vector<long long>& a, int t) {
+                            auto at = ranges::lower_bound(a, t);
+                            return at != a.end() && *at == t ? at - a.begin() : -1;
+                        }
+                        """),
+                Arguments.of(Language.GO, go + "func Search(a []int, t int) int { return search(a, t, 0, len(a)) }"),
+                Arguments.of(Language.GO, go + """
+                        type Solution struct{}
+                        func (s *Solution) search(a []int, t int) int { return search(a, t, 0, len(a)) }
+                        """),
+                Arguments.of(Language.PYTHON, python + """
+                        class Solution:
+                            def search(self, nums: List[int], target: int) -> int:
+                                return _search(nums, target)
+                        """),
+                Arguments.of(Language.PYTHON, python + "def Search(a, t):\n    return _search(a, t)"),
+                Arguments.of(Language.PYTHON, python + "def search(self, a, t):\n    return _search(a, t)"),
+                Arguments.of(Language.JAVASCRIPT, """
+                        function _search(a, t, lo, hi) { %s }
+                        var search = function (a, t) { return _search(a, t, 0, a.length - 1); };
+                        """.formatted(script.replace("search", "_search"))),
+                Arguments.of(Language.TYPESCRIPT, """
+                        function search(a: number[], t: number, lo: number, hi: number): number { %s }
+                        class Solution {
+                            search(a: number[], t: number): number { return search(a, t, 0, a.length - 1); }
+                        }
+                        """.formatted(script)));
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @MethodSource("helpers")
+    void aDriverThatRepeatsTheCallAcceptsHelpersAndOtherTypes(Language language, String source) {
+        Judgement judgement = onSamples("binary-search", language, source);
+        assertThat(judgement.verdict())
+                .as("%s %s", judgement.failure(), judgement.diagnostics())
+                .isEqualTo(Verdict.ACCEPTED);
+    }
+
+    @Tag("long")
+    @Test
+    void aLinearScanInAGoMethodIsStillRepeated() {
+        Judgement judgement = Fixture.judged("binary-search", Language.GO, """
+                type Solution struct{}
+                func (s *Solution) search(a []int, t int) int { return slices.Index(a, t) }
+                """);
+        assertThat(judgement.verdict()).isEqualTo(Verdict.ACCEPTED);
+        assertThat(judgement.followUp().filter(Judgement.FollowUp::slow)).isPresent();
+    }
+
+    /// Any other driver checks or hides something, so no solution may be judged without it.
+    @Test
+    void onlyDriversThatRepeatTheCallCanBeLeftOut() {
+        List<String> optional = Fixture.problems().stream()
+                .filter(problem -> Language.PROGRAMMING.stream()
+                        .anyMatch(language -> DriverCode.of(problem, Submission.of(problem.slug(), language, "code"))
+                                .onlyRepeats()))
+                .map(problem -> problem.slug().text())
+                .toList();
+        assertThat(optional)
+                .containsExactlyInAnyOrder(
+                        "binary-search",
+                        "bitwise-and-of-numbers-range",
+                        "count-complete-tree-nodes",
+                        "factorial-trailing-zeroes",
+                        "find-minimum-in-rotated-sorted-array",
+                        "find-peak-element",
+                        "find-smallest-letter-greater-than-target",
+                        "search-a-2d-matrix",
+                        "search-insert-position");
     }
 
     @Test
