@@ -105,7 +105,7 @@ public interface EditorAdapter<E> {
         return List.of();
     }
 
-    /// Whether a finished exercise resets to its starter code when it's due for review.
+    /// Whether a finished exercise resets to its starter code when it's due for review, or on today's list.
     default boolean restartsWhenDue() {
         return true;
     }

@@ -3,6 +3,7 @@ package onsite.app.platform.editor;
 import io.javalin.http.Context;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -20,13 +21,14 @@ import onsite.app.platform.store.Journal;
 import onsite.app.platform.store.StoredSubmission;
 import onsite.app.platform.submissions.EarlierWorkLock;
 import onsite.app.platform.submissions.InitialEditorCode;
+import onsite.coach.memory.StudyDay;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
 import onsite.exercise.Submission;
 import onsite.exercise.Verdict;
 
-/// The candidate's progress through an exercise's stages, which are 1-based. When a finished exercise is due again, a
-/// new attempt starts at the first stage, with the starter code.
+/// The candidate's progress through an exercise's stages, which are 1-based. When a finished exercise is due again or
+/// on today's list, a new attempt starts at the first stage, with the starter code.
 ///
 /// @param stages the number of stages
 /// @param since only submissions after this time count
@@ -49,17 +51,24 @@ public record StagedAttempt(
     }
 
     static StagedAttempt of(ExerciseId exercise, int stages, UserContext user, Instant now) {
-        return new StagedAttempt(
-                user.journal(),
-                exercise,
-                stages,
-                user.practice()
-                        .now()
-                        .of(exercise)
-                        .filter(known -> !known.dueAt(user.practice().zone()).isAfter(now))
-                        .map(ExerciseReviewState::at)
-                        .orElse(Instant.EPOCH),
-                now);
+        Instant since = user.practice()
+                .now()
+                .of(exercise)
+                .flatMap(known -> restart(known, user, now))
+                .orElse(Instant.EPOCH);
+        return new StagedAttempt(user.journal(), exercise, stages, since, now);
+    }
+
+    /// When the last attempt ended, if it's time for a new one. People go on polishing an accepted answer, so an
+    /// attempt lasts until the end of its day.
+    private static Optional<Instant> restart(ExerciseReviewState known, UserContext user, Instant now) {
+        ZoneId zone = user.practice().zone();
+        boolean isDue = !known.dueAt(zone).isAfter(now);
+        Instant endOfDay = StudyDay.start(known.day().plusDays(1), zone);
+        if (now.isBefore(endOfDay)) {
+            return isDue ? Optional.of(known.at()) : Optional.empty();
+        }
+        return isDue || user.next().lists(known.exercise()) ? Optional.of(endOfDay) : Optional.empty();
     }
 
     /// A fresh attempt for a mock round. It has its own drafts, and leaves those from practice alone.

@@ -37,6 +37,11 @@ public record RankedRecommendations(
         return first(_ -> true);
     }
 
+    /// Whether today's list or homework still asks for this exercise.
+    public boolean lists(ExerciseId exercise) {
+        return listed.stream().anyMatch(step -> step.is(exercise));
+    }
+
     /// Like [#now], but never the exercise that was just done. Unless something is urgent, a learning path goes
     /// on, and a hands-on exercise leads to another of its type, from today's list if that has one.
     public Optional<Recommendation> after(ExerciseId done) {

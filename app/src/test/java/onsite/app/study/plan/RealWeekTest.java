@@ -182,6 +182,41 @@ class RealWeekTest {
     }
 
     @Test
+    void aRehearsalThatIsNotDueOpensWithoutTheOldAnswer() throws Exception {
+        String slug = "minimum-remove-to-make-valid-parentheses";
+        String editor = "/problems/" + slug + "?language=python";
+        String draft = "/api/v1/drafts/" + slug + "/python";
+        candidate.interview("meta", "screen", 4, "senior", "1");
+        candidate.goTo(2);
+        candidate.solve(ExerciseId.of(slug), HelpUsed.NONE, SOLVING);
+        candidate.clock.pass(SOLVING);
+        candidate.api.put(draft, "{\"source\":\"# my polished answer\"}");
+        assertThat(candidate.api.get(editor).body()).contains("# my polished answer");
+
+        candidate.goTo(3);
+
+        assertThat(candidate.today().getFirst())
+                .returns("/problems/" + slug, Row::address)
+                .returns("Rehearsal", Row::note);
+        assertThat(candidate.api.get(editor).body()).doesNotContain("# my polished answer", "due for a review");
+        assertThat(candidate.api.get(draft + "/earlier").body()).contains("# my polished answer");
+
+        candidate.api.put(draft, "{\"source\":\"# my new answer\"}");
+        assertThat(candidate.api.get(editor).body()).contains("# my new answer");
+    }
+
+    @Test
+    void aProblemThatNothingAsksForKeepsItsAnswer() throws Exception {
+        candidate.api.put("/api/v1/drafts/two-sum/python", "{\"source\":\"# my old answer\"}");
+        candidate.solve(ExerciseId.of("two-sum"), HelpUsed.NONE, SOLVING);
+
+        candidate.goTo(1);
+
+        assertThat(candidate.api.get("/problems/two-sum?language=python").body())
+                .contains("# my old answer");
+    }
+
+    @Test
     void aPlacementProblemSkipsItsPathsOnlyIfItWasSolvedAlone() throws Exception {
         candidate.interview("", "", 60, "junior", "2");
         ExerciseId problem = curriculum.placement().firstEntry().getKey();
