@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import onsite.app.platform.context.UserContext;
 import onsite.app.platform.editor.EditorAdapter;
 import onsite.app.platform.editor.EditorRequest;
 import onsite.app.platform.editor.EditorView;
@@ -88,8 +89,9 @@ final class ProblemEditorAdapter implements EditorAdapter<Problem> {
 
     @Override
     public Html result(EditorRequest<Problem> request, StoredSubmission stored) {
-        var view =
-                request.user().results().view(stored, request.user().problems().of(stored));
+        UserContext user = request.user();
+        String comesBack = user.comesBack(stored.submission().exercise());
+        var view = user.results().view(stored, user.problems().of(stored), comesBack);
         return new Html(request.app().templates().text("platform/report/result", Map.of("result", view)));
     }
 

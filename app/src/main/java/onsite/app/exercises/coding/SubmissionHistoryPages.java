@@ -94,7 +94,9 @@ public record SubmissionHistoryPages(AppContext app) implements Routes {
     private void result(UserContext user, Context context) {
         StoredSubmission stored = user.lookup().submission(context);
         if (!redirected(user, context, stored)) {
-            app.templates().render(context, "platform/report/result", Map.of("result", view(user, stored)));
+            String comesBack = user.comesBack(stored.submission().exercise());
+            var view = user.results().view(stored, user.problems().of(stored), comesBack);
+            app.templates().render(context, "platform/report/result", Map.of("result", view));
         }
     }
 

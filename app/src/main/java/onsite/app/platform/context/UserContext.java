@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import onsite.app.platform.practice.LessonProgress;
 import onsite.app.platform.practice.PracticeHistory;
+import onsite.app.platform.practice.PracticeSnapshot;
 import onsite.app.platform.practice.RankedRecommendations;
 import onsite.app.platform.practice.SelfRatingService;
 import onsite.app.platform.problemlists.SubmissionProgress;
@@ -110,6 +111,19 @@ public record UserContext(
     /// Whether a round asks for this exercise now.
     public boolean withholdsAnswer(ExerciseId exercise) {
         return lock.round(exercise).isPresent();
+    }
+
+    /// A sentence about when a solved problem comes back. Empty during its mock round, and after a failed attempt,
+    /// which the plan schedules by another rule.
+    public String comesBack(ExerciseId problem) {
+        PracticeSnapshot remembered = practice.now();
+        if (!problem.is(ExerciseId.PROBLEM) || remembered.failed().containsKey(problem) || withholdsAnswer(problem)) {
+            return "";
+        }
+        return remembered
+                .of(problem)
+                .map(known -> practice.reviewDates().comesBack(known))
+                .orElse("");
     }
 
     /// Whether the exercise has had its rating today. Help after that is free,

@@ -29,6 +29,7 @@ import onsite.exercise.Language;
 /// @param beforeToday whether that was on an earlier day
 /// @param history the latest submissions
 /// @param lesson to read before it, or because they're `stuck`
+/// @param comesBack a sentence about its next review; may be empty
 public record EditorPage(
         EditorView editor,
         ExerciseInfo exercise,
@@ -39,7 +40,8 @@ public record EditorPage(
         boolean beforeToday,
         List<SubmissionHistoryView.Row> history,
         Optional<Lesson> lesson,
-        boolean stuck) {
+        boolean stuck,
+        String comesBack) {
     private static final int HISTORY = 20;
 
     /// Also warms up the judge for the language that the editor opens with.
@@ -73,7 +75,8 @@ public record EditorPage(
                 isFromEarlierDay,
                 history,
                 round.isEmpty() ? lesson : Optional.empty(),
-                afterFailures.isPresent());
+                afterFailures.isPresent(),
+                user.comesBack(exercise.id()));
         app.show(context, "platform/editor/editor", exercise.name(), Section.PRACTICE, page);
     }
 

@@ -50,6 +50,7 @@
           <span>${view.exercise().minutes()} min</span>
           @endif
           <span>${view.exercise().group()}</span>
+          @if(!view.comesBack().isEmpty())<span>${view.comesBack()}</span>@endif
           @if(view.lesson().isPresent())@template.platform.registry.lesson-offer(lesson = view.lesson().get(), stuck = view.stuck())@endif
         </div>
         @if(chrome.note().isPresent())@template.platform.web.note(chrome = chrome, note = chrome.note().get())@endif

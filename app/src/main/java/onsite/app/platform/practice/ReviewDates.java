@@ -15,6 +15,8 @@ import onsite.coach.memory.StudyDay;
 ///
 /// @param target its days off postpone a review
 public record ReviewDates(Optional<StoredInterviewTarget> target, ZoneId zone, Instant now) {
+    private static final String NOW = "now";
+
     /// The first study day on which it's due.
     public LocalDate day(ExerciseReviewState known) {
         LocalDate due = StudyDay.of(known.dueAt(zone), zone);
@@ -26,7 +28,16 @@ public record ReviewDates(Optional<StoredInterviewTarget> target, ZoneId zone, I
         Duration left = known.memory().interval().toDays() == 0
                 ? Duration.between(now, known.dueAt(zone))
                 : Duration.ofDays(ChronoUnit.DAYS.between(StudyDay.of(now, zone), day(known)));
-        return left.isPositive() ? "in " + DurationFormat.words(left) : "now";
+        return left.isPositive() ? "in " + DurationFormat.words(left) : NOW;
+    }
+
+    /// Such as `You'll see this problem again in 8 days.` Empty if it was solved on another site.
+    public String comesBack(ExerciseReviewState known) {
+        if (known.last().wasImported()) {
+            return "";
+        }
+        String when = when(known);
+        return when.equals(NOW) ? "It's due for a review." : "You'll see this problem again " + when + ".";
     }
 
     /// Such as `Done 2 times, due in 8 days` or `Solved with hints, due in 1 day`.

@@ -11,7 +11,7 @@ import onsite.exercise.text.HumanFormat;
 ///
 /// @param submission that solved it
 /// @param reason a sentence
-/// @param again such as `in 8 days` or `now`; empty if it was solved on another site
+/// @param again a sentence about when it comes back; empty if it was solved on another site
 public record SubmissionRatingView(String submission, String reason, List<Choice> choices, String again) {
 
     /// @param current whether it's the current rating
@@ -31,8 +31,6 @@ public record SubmissionRatingView(String submission, String reason, List<Choice
                                         HumanFormat.capitalize(rating.id()),
                                         rating == solved.rating()))
                                 .toList(),
-                        solved.last().wasImported()
-                                ? ""
-                                : practice.reviewDates().when(solved)));
+                        practice.reviewDates().comesBack(solved)));
     }
 }

@@ -7,7 +7,7 @@
 @elseif(rated.isPresent())
 !{SubmissionRatingView view = rated.get();}
 <form method="post" action="/submissions/${view.submission()}/rating" class="rated row hint-line last">
-  <p>${view.reason()} ${view.again().equals("now") ? "It's due for a review." : "You'll see this problem again " + view.again() + "."}</p>
+  <p>${view.reason()} ${view.again()}</p>
   <div class="row" role="group" aria-label="How well you knew it">
   @for(var choice : view.choices())<button class="small" name="rating" value="${String.valueOf(choice.number())}" aria-pressed="${String.valueOf(choice.current())}">${choice.label()}</button>@endfor
   </div>

@@ -63,6 +63,11 @@ public record ResultViewBuilder(
 
     /// @param problem empty when it is no longer in the catalog; values are then shown as stored
     public SubmissionResultView view(StoredSubmission stored, Optional<Problem> problem) {
+        return view(stored, problem, "");
+    }
+
+    /// @param comesBack a sentence about the problem's next review, shown only if this submission solved it
+    public SubmissionResultView view(StoredSubmission stored, Optional<Problem> problem, String comesBack) {
 
         Optional<Judgement> judged = stored.judgement();
         boolean all = stored.scope() instanceof TestScope.All;
@@ -113,7 +118,8 @@ public record ResultViewBuilder(
                 next.isPresent() ? ExerciseRegistry.address(exercise) : "",
                 next.isPresent() && problem.filter(it -> !it.hasOnlyExamples()).isPresent(),
                 all ? judged.flatMap(it -> pasted(stored.id(), it)) : Optional.empty(),
-                judged.flatMap(Judgement::fallback));
+                judged.flatMap(Judgement::fallback),
+                isSolved ? comesBack : "");
     }
 
     private Optional<SubmissionResultView.Pasted> pasted(SubmissionId id, Judgement judgement) {

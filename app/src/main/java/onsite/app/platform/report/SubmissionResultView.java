@@ -21,6 +21,7 @@ import onsite.exercise.Problem;
 /// @param address the problem's URL; empty in a mock round, where the interviewer gives the hints
 /// @param hinted whether the exercise has hints at that URL
 /// @param pasted empty unless it's a verdict on a pasted problem
+/// @param comesBack a sentence about the next review; may be empty
 public record SubmissionResultView(
         String id,
         String scope,
@@ -45,7 +46,8 @@ public record SubmissionResultView(
         String address,
         boolean hinted,
         Optional<Pasted> pasted,
-        Optional<String> fallback) {
+        Optional<String> fallback,
+        String comesBack) {
 
     /// @param caveat who wrote the tests
     /// @param dispute the URL of the page that disputes its failing test; empty if there's no test to dispute

@@ -22,6 +22,7 @@
     solution = result.solved() && result.hinted() ? result.address() : "",
     evidence = @`
 !{boolean showsAnswer = result.verdict().get().tone().equals("v-wa") && !result.evidence().isEmpty() && result.explaining().isEmpty();}
+@if(!result.comesBack().isEmpty())<p class="hint-line" id="comes-back">${result.comesBack()}</p>@endif
 @if(result.pasted().isPresent())
 <div class="row" id="tests-by">
   <span class="hint-line">${result.pasted().get().caveat()}</span>

@@ -369,6 +369,19 @@ class NextStepTest {
 
     @Tag("long")
     @Test
+    void anAcceptedResultSaysWhenTheProblemComesBack() throws Exception {
+        api.post("/api/v1/submissions", ApiClient.body("two-sum", "python", ApiClient.SOLUTION));
+
+        String sentence = select("/problems/two-sum", "#comes-back").text();
+        assertThat(sentence).matches("You'll see this problem again in \\d+ days\\.");
+        String submission =
+                "/submissions/" + select("/problems/two-sum", "#result").attr("data-id");
+        assertThat(select(submission + "/result", "#comes-back").text()).isEqualTo(sentence);
+        assertThat(select(submission, "main").text()).containsOnlyOnce(sentence);
+    }
+
+    @Tag("long")
+    @Test
     void aResultIsMarkedAsOldFromTheNextDayOn() throws Exception {
         api.post("/api/v1/submissions", ApiClient.body("two-sum", "python", ApiClient.SOLUTION));
         assertThat(page("/problems/two-sum")).contains("\"submittedBeforeToday\":false");
