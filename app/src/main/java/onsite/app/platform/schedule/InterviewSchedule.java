@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import onsite.app.platform.schedule.StoredInterviewTarget.Details;
 import onsite.app.platform.schedule.StoredInterviewTarget.Interview;
 import onsite.app.platform.store.Journal;
+import onsite.app.platform.store.JournalEntry;
 import onsite.app.platform.store.SingleEntryCache;
 import onsite.app.platform.store.StoreException;
 import onsite.career.application.ApplicationBoard;
@@ -72,6 +73,12 @@ public final class InterviewSchedule {
         return target.get(
                 List.of(stored, SingleEntryCache.identity(board), today),
                 () -> Optional.of(merge(stored.get(), board, today)));
+    }
+
+    /// Every version of the plan that was saved, oldest first.
+    public List<JournalEntry<StoredInterviewTarget>> versions() {
+        var targets = journal.entries(StoredInterviewTarget.KIND);
+        return targets.cached("versions", () -> targets.all(""));
     }
 
     /// An older plan can also arrive in an export, so this looks for one every time.

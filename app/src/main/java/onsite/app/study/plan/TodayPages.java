@@ -155,7 +155,7 @@ public final class TodayPages implements Routes {
                 latest(user, each -> each.awaitsReport(LocalDateTime.ofInstant(app.now(), app.zone()))),
                 latest(user, each -> each.awaitsNextDate(app.today())).map(PastInterview::application),
                 target.isPresent(),
-                WeeklyPracticeChart.of(remembered, target, today),
+                WeeklyPracticeChart.of(user.practice(), today),
                 unfinished(user, remembered, lines),
                 target.flatMap(plans.of(user)::progress),
                 assigned.apply(context));

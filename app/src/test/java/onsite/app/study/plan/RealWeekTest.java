@@ -219,6 +219,18 @@ class RealWeekTest {
     }
 
     @Test
+    void pastDaysKeepTheirGoalsWhenTheHoursChange() throws Exception {
+        String date = SimulatedCandidate.date(30).toString();
+        candidate.api.form("/plan", Map.of("level", "mid", "date", date, "hours", "0.5", "off", "tue"));
+        candidate.goTo(2);
+
+        candidate.api.form("/plan", Map.of("level", "mid", "date", date, "hours", "2", "off", "mon"));
+
+        assertThat(candidate.page("/today").select("svg.week").attr("aria-label"))
+                .startsWith("Monday: 0 min of 30 min, Tuesday: 0 min, Wednesday: 0 min of 2 h");
+    }
+
+    @Test
     void aPlacementProblemSkipsItsPathsOnlyIfItWasSolvedAlone() throws Exception {
         candidate.interview("", "", 60, "junior", "2");
         ExerciseId problem = curriculum.placement().firstEntry().getKey();

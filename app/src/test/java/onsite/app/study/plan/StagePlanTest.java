@@ -256,8 +256,7 @@ class StagePlanTest {
     void theWeeksChartCallsTheHoursAGoal() {
         add("meta", ONSITE, 2, 120);
 
-        assertThat(WeeklyPracticeChart.of(list.practice().now(), list.planning().target(), PlanCase.MONDAY)
-                        .total())
+        assertThat(WeeklyPracticeChart.of(list.practice(), PlanCase.MONDAY).total())
                 .isEqualTo("Goal: 4 h");
     }
 
