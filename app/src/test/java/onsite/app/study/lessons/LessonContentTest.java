@@ -133,6 +133,22 @@ class LessonContentTest {
                 .hasSizeLessThanOrEqualTo(quizzes.size() / 8);
     }
 
+    /// "I know this" shows the questions without the text.
+    @Test
+    void noQuestionRefersToTheLessonsText() {
+        List<String> texts = new ArrayList<>();
+        for (Lesson lesson : catalog.lessons()) {
+            LessonBlock.Quiz quiz =
+                    LessonView.quiz(blocks(lesson, new ArrayList<>())).orElseThrow();
+            for (LessonBlock.Question question : quiz.questions()) {
+                texts.addAll(List.of(question.ask(), question.right()));
+                question.wrong().forEach(wrong -> texts.addAll(List.of(wrong.say(), wrong.reply())));
+            }
+        }
+
+        assertThat(texts).noneMatch(text -> text.matches("(?is).*\\b(the template|first attempt|this lesson)\\b.*"));
+    }
+
     private static boolean isLongest(LessonBlock.Question question) {
         return question.wrong().stream()
                 .allMatch(wrong -> wrong.say().length() < question.right().length());
