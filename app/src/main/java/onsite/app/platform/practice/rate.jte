@@ -5,7 +5,7 @@
   <div class="list-head">
     <h2 id="done">How did it go?</h2>
     <label class="hint-line">
-      Minutes spent
+      Minutes spent (required)
       <input type="text" inputmode="numeric" name="minutes" required size="3" pattern="[1-9][0-9]?|[1-5][0-9][0-9]|600"
           title="A whole number from 1 to 600" autocomplete="off">
     </label>
