@@ -25,6 +25,7 @@ import onsite.runner.run.RunLog;
 /// Builds the verdict from a run's log. The first failing test decides.
 final class VerdictBuilder {
     private static final int SHOWN_CHARACTERS_MAX = 20_000;
+    private static final String TOO_SLOW = "Your code was too slow. Look for work that it repeats or could skip.";
 
     /// Correct code handles an input of this length instantly.
     private static final int SMALL_INPUT_CHARACTERS = 200;
@@ -169,7 +170,7 @@ final class VerdictBuilder {
             return thrown(threw);
         }
         if (outcome.cpuMicros() > cpuLimit.toNanos() / 1_000) {
-            return Finding.of(Verdict.TIME_LIMIT_EXCEEDED, exceeded(outcome.cpuMicros()));
+            return Finding.of(Verdict.TIME_LIMIT_EXCEEDED, TOO_SLOW + " It used " + exceeded(outcome.cpuMicros()));
         }
         return switch (outcome) {
             case RunLog.Answered(String json, long cpuMicros) -> {
@@ -188,7 +189,7 @@ final class VerdictBuilder {
     private String exceeded(long cpuMicros) {
         String used = seconds(cpuMicros);
         String limit = seconds(cpuLimit.toNanos() / 1_000);
-        return "%s%s of CPU time; the limit is %s".formatted(used.equals(limit) ? "just over " : "", used, limit);
+        return (used.equals(limit) ? "just over " : "") + used + " of CPU time, and the limit is " + limit;
     }
 
     private static String seconds(long micros) {
@@ -205,26 +206,27 @@ final class VerdictBuilder {
 
     private static String unfinished(RunLog log) {
         String elapsed = seconds(log.elapsed().toNanos() / 1_000);
-        return log.wasBusyTooLong()
-                ? "no single test was too slow, but only %d tests finished in %s"
-                        .formatted(log.outcomes().size(), elapsed)
-                : "it did not finish within "
-                        + elapsed
-                        + " and used "
-                        + seconds(log.cpuMicrosOfUnanswered())
-                        + " of CPU time: it sleeps, or waits for something that never comes";
+        if (log.wasBusyTooLong()) {
+            return "%s Each test stayed within its limit, but only %d finished in %s"
+                    .formatted(TOO_SLOW, log.outcomes().size(), elapsed);
+        }
+        return "Your code didn't finish: it sleeps, or waits for something that never comes. Look for a call that"
+                + " blocks. Onsite stopped it after %s, when it had used %s of CPU time"
+                        .formatted(elapsed, seconds(log.cpuMicrosOfUnanswered()));
+    }
+
+    private String stopped(RunLog log, TestCase running) {
+        String advice = isSmall(running)
+                ? "Your code didn't finish, even on a small input. Look for a loop that never ends, or a search that"
+                        + " tries far too many options."
+                : "Your code was too slow. Look for work that it repeats or could skip, or for a loop that never ends.";
+        return advice + " Onsite stopped it after " + exceeded(log.cpuMicrosOfUnanswered());
     }
 
     private Finding ended(RunLog log, int test, TestCase running) {
         return switch (log.ending()) {
             case COMPLETE, FAILED -> throw new IllegalStateException("no test was ended by " + log.ending());
-            case CPU ->
-                Finding.of(
-                        Verdict.TIME_LIMIT_EXCEEDED,
-                        exceeded(log.cpuMicrosOfUnanswered())
-                                + (isSmall(running)
-                                        ? "; the input is small, so the code either never ends or tries far too many options"
-                                        : "; Onsite stopped it there"));
+            case CPU -> Finding.of(Verdict.TIME_LIMIT_EXCEEDED, stopped(log, running));
             case WALL -> Finding.of(Verdict.TIME_LIMIT_EXCEEDED, unfinished(log));
             case OUTPUT ->
                 Finding.of(
@@ -279,24 +281,23 @@ final class VerdictBuilder {
     void tooSlow(int index, TestCase test, String why) {
         CaseResult before = results.remove(index);
         passed--;
-        record(
-                test,
-                Finding.of(Verdict.TIME_LIMIT_EXCEEDED, seconds(before.cpuMicros()) + " of CPU time; " + why),
-                before.cpuMicros(),
-                before.printed());
+        String message = "%s It used %s of CPU time. %s"
+                .formatted(TOO_SLOW, seconds(before.cpuMicros()), HumanFormat.capitalize(why));
+        record(test, Finding.of(Verdict.TIME_LIMIT_EXCEEDED, message), before.cpuMicros(), before.printed());
         results.add(index, results.removeLast());
         failed.clear(); // nothing is left to explain
     }
 
-    /// Appends a hint to the failure message.
+    /// Appends a hint to the failure message. The message of a timeout has several sentences, and gets one more.
     void addHint(String hint) {
+        String addition = verdict == Verdict.TIME_LIMIT_EXCEEDED ? ". " + HumanFormat.capitalize(hint) : "; " + hint;
         failure = failure.map(f -> new Failure(
                 f.test(),
                 f.input(),
                 f.expected(),
                 f.actual(),
                 f.smallest(),
-                f.message().isEmpty() ? hint : f.message() + "; " + hint,
+                f.message().isEmpty() ? hint : f.message() + addition,
                 f.line()));
     }
 

@@ -305,6 +305,6 @@ record VerdictExplainer(
                 .orElseGet(() -> problem.bound()
                         .filter(bound -> !bound.hasTime(expected))
                         .map(bound -> "our solution takes " + bound.describeTime())
-                        .orElse(name.apply(expected) + " is expected"));
+                        .orElse("its running time should grow like " + name.apply(expected)));
     }
 }
