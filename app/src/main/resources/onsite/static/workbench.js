@@ -100,6 +100,8 @@ document.addEventListener("click", (event) => {
   const isHere = [location.pathname, new URL(exercise.address, location).pathname].includes(link?.pathname);
   if (!isHere || !enter(tabIn(link))) return;
   event.preventDefault();
+  // The clarifying questions come first in that tab, and may fill it.
+  if (link.matches("[data-hints]")) byId("hints-title")?.parentElement.scrollIntoView({ block: "nearest" });
   if (link.matches("[data-hint]")) byId("next-hint")?.requestSubmit();
 });
 // If no known mistake matches, the debugger is the best way to find it.

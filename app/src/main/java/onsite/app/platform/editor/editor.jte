@@ -10,6 +10,7 @@
 !{var editor = view.editor(); var code = editor.code(); boolean several = !(code.files() instanceof EditorView.Files.One); boolean project = code.files() instanceof EditorView.Files.Project;}
 !{boolean hasSteps = editor.id().is(ExerciseId.PROBLEM) && view.round().isEmpty();}
 !{var panel = view.panel(); boolean hasHints = editor.interview().isPresent() && panel.isEmpty();}
+!{boolean offersHints = hasHints && editor.interview().get().hintsTotal() > 0;}
 !{var tutor = chrome.tutor();}
 !{gg.jte.Content roundHead = @`${panel.get().head()}`;}
 @template.platform.web.layout(chrome = chrome, script = "workbench.js", bench = true, top = panel.isPresent() ? roundHead : null, content = @`
@@ -50,6 +51,7 @@
           <span>${view.exercise().minutes()} min</span>
           @endif
           <span>${view.exercise().group()}</span>
+          @if(offersHints)<a href="#interview" data-hints>Stuck? See the hints</a>@endif
           @if(!view.comesBack().isEmpty())<span>${view.comesBack()}</span>@endif
           @if(view.lesson().isPresent())@template.platform.registry.lesson-offer(lesson = view.lesson().get(), stuck = view.stuck())@endif
         </div>
@@ -161,7 +163,7 @@
           </div>`;}
           @if(editor.result().last().isPresent())${editor.result().last().get()}<template id="no-result">${noResult}</template>@else${noResult}@endif
           @if(tutor.isPresent())
-          <p class="hint-line tutor-offer failed">Stuck? @if(hasHints && editor.interview().get().hintsTotal() > 0)<a href="#interview">See the hints</a>, or <a href="#tutor">ask the tutor</a>@else<a href="#tutor">Ask the tutor</a>@endif.</p>
+          <p class="hint-line tutor-offer failed">Stuck? @if(offersHints)<a href="#interview" data-hints>See the hints</a>, or <a href="#tutor">ask the tutor</a>@else<a href="#tutor">Ask the tutor</a>@endif.</p>
           <p class="hint-line tutor-offer passed"><a href="#tutor">Ask the tutor for a code review</a></p>
           @endif
         </div>

@@ -367,6 +367,14 @@ class NextStepTest {
         assertThat(select("/systems", "#count").text()).matches("1 of \\d+ designs done");
     }
 
+    @Test
+    void theProblemTabAndAFailedResultLinkToTheHints() throws Exception {
+        assertThat(select("/problems/two-sum", "#panel-statement a[href=#interview]").text())
+                .isEqualTo("Stuck? See the hints");
+        assertThat(select("/problems/two-sum", "#panel-result .failed a[href=#interview]").text())
+                .isEqualTo("See the hints");
+    }
+
     @Tag("long")
     @Test
     void anAcceptedResultSaysWhenTheProblemComesBack() throws Exception {
