@@ -129,7 +129,10 @@ public record LessonProgress(
                     .filter(problem -> path.problems().indexOf(problem.id()) > step)
                     .toList();
             boolean isOnPath = isFinished(path.lesson()) || ahead.size() == open.size();
-            return Stream.concat(ahead.stream(), open.stream()).findFirst().filter(_ -> isOnPath);
+            if (!isOnPath) {
+                return Optional.empty();
+            }
+            return Stream.concat(ahead.stream(), open.stream()).findFirst();
         });
     }
 

@@ -216,11 +216,10 @@ public final class NextStepRecommender {
         if (step.kind().equals(StudySession.Kind.REHEARSAL.id())) {
             return "A light rehearsal of your interview. You know this one, so start from scratch and talk out loud.";
         }
-        return remembered
-                .of(exercise.id())
-                .filter(_ -> step.kind().equals(StudySession.Kind.REVIEW.id()))
-                .map(this::again)
-                .orElseGet(() -> about(exercise));
+        if (step.kind().equals(StudySession.Kind.REVIEW.id())) {
+            return remembered.of(exercise.id()).map(this::again).orElseGet(() -> about(exercise));
+        }
+        return about(exercise);
     }
 
     private String again(ExerciseReviewState known) {

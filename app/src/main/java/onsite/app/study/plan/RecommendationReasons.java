@@ -85,12 +85,15 @@ public final class RecommendationReasons {
     }
 
     private Reason listed(ProblemList on, ExerciseInfo exercise) {
+        Reason onList = Reason.of("On " + on.name());
+        if (!on.isPaths()) {
+            return onList;
+        }
         return lessons.curriculum()
                 .pathOf(exercise.id())
-                .filter(_ -> on.isPaths())
                 .map(path -> new Reason(
                         "", "It's on the learning path “" + path.lesson().title() + "”", path.idea(exercise.id())))
-                .orElse(Reason.of("On " + on.name()));
+                .orElse(onList);
     }
 
     List<Reason> all(DailyTodoList.Step step) {

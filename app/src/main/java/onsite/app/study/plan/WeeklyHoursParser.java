@@ -87,7 +87,10 @@ final class WeeklyHoursParser {
         int minutes = (int) reading.found()
                 .orElseThrow(() -> new InvalidTargetException(field, reading))
                 .toMinutes();
-        Optional<String> complaint = InterviewTargetValidator.ofTime(minutes).filter(_ -> minutes != 0);
+        if (minutes == 0) {
+            return 0; // a day off
+        }
+        Optional<String> complaint = InterviewTargetValidator.ofTime(minutes);
         if (complaint.isPresent()) {
             throw new InvalidTargetException(field, complaint.get());
         }

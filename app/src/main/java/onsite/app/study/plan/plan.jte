@@ -151,7 +151,10 @@
             form = fields,
             name = "level",
             label = "Level",
-            options = @`@for(var option : view.form().levels())<option value="${option.value()}" selected="${option.chosen()}">${option.label()}</option>@endfor`)
+            options = @`
+        @for(var option : view.form().levels())
+        <option value="${option.value()}" selected="${option.chosen()}">${option.label()}</option>
+        @endfor`)
         @template.platform.html.field(form = fields, name = "date", label = "Interview date", example = "Mar 12")
         @template.platform.html.field(form = fields, name = "hours", label = "Hours per day", hint = "Type 1, 3 for one hour on weekdays and three on weekends.")
         @template.platform.html.field(form = fields, name = "dates-off", label = "Dates off", example = "Dec 24, Dec 31", length = 2000)
@@ -159,7 +162,15 @@
             form = fields,
             name = "list",
             label = "Work through a list",
-            options = @`<option value="${view.outcome().isPresent() ? "none" : ""}">${view.outcome().isPresent() ? "No list" : "Let Onsite choose"}</option>@for(var option : view.form().lists())<option value="${option.value()}" selected="${option.chosen()}">${option.label()}</option>@endfor`)
+            options = @`
+        @if(view.outcome().isPresent())
+        <option value="none">No list</option>
+        @else
+        <option value="">Let Onsite choose</option>
+        @endif
+        @for(var option : view.form().lists())
+        <option value="${option.value()}" selected="${option.chosen()}">${option.label()}</option>
+        @endfor`)
       </div>
       <fieldset class="hours-by-day">
         <legend>Different hours on some days?</legend>
@@ -169,7 +180,10 @@
       </fieldset>
       @template.study.plan.options(options = view.form().daysOff(), name = "off", legend = "Days off")
       @template.study.plan.options(options = view.form().languages(), name = "language", legend = "Languages")
-      <details class="more"><summary>Skip topics you already know</summary>@template.study.plan.options(options = view.form().known(), name = "known", legend = "Topics")</details>
+      <details class="more">
+        <summary>Skip topics you already know</summary>
+        @template.study.plan.options(options = view.form().known(), name = "known", legend = "Topics")
+      </details>
       <button class="big last">Save plan</button>
     </form>`)
     @template.platform.html.fold(
