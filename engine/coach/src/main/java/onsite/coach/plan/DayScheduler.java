@@ -13,7 +13,6 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import onsite.coach.plan.NewProblemScheduler.Reason;
 import onsite.coach.plan.StudySession.Kind;
-import onsite.coach.readiness.RoundReadiness;
 import onsite.exercise.ExerciseInfo;
 import onsite.exercise.interview.RoundType;
 
@@ -23,7 +22,6 @@ import onsite.exercise.interview.RoundType;
 /// Every day adds to each round type's time deficit, and pays it down for only a few types, so the types alternate. The
 /// [DayAgenda] tracks the deficits and the current day.
 final class DayScheduler {
-    private static final int DAYS_BETWEEN_ASSESSMENTS = 3;
     private static final int DAYS_AHEAD_MAX = 2;
 
     /// A plan of this many minutes insists on all core stories.
@@ -43,9 +41,8 @@ final class DayScheduler {
     private final CardScheduler cards;
     private final NewProblemScheduler problemScheduler;
 
-    private final Map<RoundType, Integer> rehearsed = new EnumMap<>(RoundType.class);
+    private final MockScheduler mockScheduler;
     private final List<ExerciseInfo> coreStories;
-    private int lastMock;
 
     /// @param questions for the non-coding rounds, the most useful first
     /// @param isFavorite whether a question is worth planning even if its round has no time left
@@ -73,6 +70,7 @@ final class DayScheduler {
                 .toList();
         this.cards = new CardScheduler(agenda, timeline, reading, cards);
         this.problemScheduler = new NewProblemScheduler(agenda, timeline, mocks, reviews, problems, this.cards);
+        this.mockScheduler = new MockScheduler(agenda, mocks, this::hasPracticed, this::isPreparedFor);
     }
 
     /// How many new problems didn't fit.
@@ -92,11 +90,11 @@ final class DayScheduler {
         problemScheduler.beginDay();
         cards.beginDay();
         questions.values().forEach(queue -> queue.removeIf(each -> !agenda.allows(each)));
-        rehearse(mocks.loop(day));
+        mockScheduler.placeLoop();
         // A failure on the last day would cost more than it teaches.
         boolean caughtUp = (agenda.isLast() && day >= timeline.newProblemDays()) || retry();
         boolean bringsNew = caughtUp && day < timeline.newProblemDays();
-        mocks.single(day).forEach(this::mock);
+        mockScheduler.placeSingles();
         boolean isLast = day == timeline.size() - 1;
         if (!isLast) {
             reviewOnTime();
@@ -173,7 +171,7 @@ final class DayScheduler {
             review(false);
         }
         if (agenda.owed(RoundType.CODING) > 2 * agenda.whole() && problems.hasPlenty()) {
-            extraMock(RoundType.CODING);
+            mockScheduler.addInPlaceOfExercises(RoundType.CODING);
         }
         while (bringsNew && problemScheduler.next(Reason.OWED)) {}
         if (timeline.isShort()) {
@@ -183,23 +181,8 @@ final class DayScheduler {
         // Allow some overdraft, which later days pay back.
         askWhatIsOwed(-0.5);
         if (problems.hasPlenty() && agenda.owed(RoundType.CODING) > shares.minutes(RoundType.CODING)) {
-            extraMock(RoundType.CODING);
+            mockScheduler.addInPlaceOfExercises(RoundType.CODING);
         }
-    }
-
-    private void rehearse(List<StudySession> rounds) {
-        List<StudySession> fitting = new ArrayList<>();
-        int minutes = 0;
-        for (StudySession round : rounds) {
-            minutes += round.minutes();
-            if (fitting.isEmpty() ? !agenda.fits(minutes) : minutes > agenda.rest()) {
-                break;
-            }
-            fitting.add(round);
-            rehearsed.merge(round.round(), 1, Integer::sum);
-            lastMock = agenda.number();
-        }
-        agenda.mock(fitting);
     }
 
     /// Whether the lesson on a type of round is read, and an exercise for it is done, as far as there are any.
@@ -322,50 +305,6 @@ final class DayScheduler {
         return true;
     }
 
-    /// Adds a round that the [MockSchedule] doesn't have, if the day has time for it and its debrief.
-    private void mock(RoundType type) {
-        boolean fits = Math.min(shares.minutes(type) + TimeEstimates.AGAIN, agenda.whole()) <= agenda.rest()
-                && shares.minutes(type) <= agenda.rest();
-        // Only coding has enough exercises for any number of rounds.
-        boolean hasEnough = type != RoundType.CODING
-                && mocks.done(type) + rehearsed.getOrDefault(type, 0) >= RoundReadiness.RESULTS_MAX;
-        if (fits && !hasEnough && mocks.allowsMore() && !shares.kind(type).isAssessment() && isPreparedFor(type)) {
-            mock(shares.mock(type));
-        }
-    }
-
-    private void mock(StudySession round) {
-        long earlier = agenda.sessions()
-                .filter(each -> each.kind() == Kind.MOCK && each.round() == round.round())
-                .count();
-        // An assessment has no interviewer to get used to, so the days between two are better spent on problems.
-        boolean isTooSoon = round.isAssessment()
-                && !timeline.isShort()
-                && lastMock > 0
-                && agenda.number() - lastMock < DAYS_BETWEEN_ASSESSMENTS;
-        if (earlier < 2 && !isTooSoon && hasPracticed(round.round()) && agenda.allows(round.round())) {
-            rehearse(List.of(earlier == 0 ? round : round.another()));
-        }
-    }
-
-    /// Adds a mock round for a type that has no new exercises left.
-    private void extraMock(RoundType type) {
-        boolean isFarBehind = timeline.isLong() && agenda.owed(type) > 0.75 * agenda.whole();
-        boolean isTooEarly = 6 * agenda.number() < timeline.size()
-                || agenda.number() - lastMock < (isFarBehind ? 1 : 2)
-                || timeline.isShort();
-        boolean isAheadOfCoding = type != RoundType.CODING
-                && shares.rounds().containsKey(RoundType.CODING)
-                && !mocks.began(agenda.number());
-        if (shares.rounds().containsKey(type)
-                && (isFarBehind || !agenda.hasLong())
-                && !isTooEarly
-                && !isAheadOfCoding
-                && !agenda.isLast()) {
-            mock(type);
-        }
-    }
-
     /// The pages have named this day for these reviews, so they may exceed the review budget.
     private void reviewOnTime() {
         for (ExerciseInfo due : reviews.fallingDue(timeline.day(agenda.number() - 1), agenda.date())) {
@@ -418,7 +357,7 @@ final class DayScheduler {
         }
         ExerciseInfo next = questions(type).peek();
         if (next == null) {
-            extraMock(type);
+            mockScheduler.addInPlaceOfExercises(type);
         } else if (agenda.fits(next) || isDueSoon(next)) {
             askNow(type);
         }
@@ -466,7 +405,7 @@ final class DayScheduler {
                         && shares.rounds().containsKey(type)
                         && mocks.began(agenda.number() + 1)
                         && !agenda.isLast()) {
-                    mock(type);
+                    mockScheduler.add(type);
                 }
             }
             if (agenda.rest() == before

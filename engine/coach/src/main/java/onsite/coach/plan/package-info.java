@@ -6,9 +6,9 @@
 ///
 /// Start with [Planner]. [TimeAllocation] divides the time among the rounds, [LoopSchedule] reserves the days of
 /// each mock loop, [MockSchedule] adds the rounds that readiness needs, [DayScheduler] fills each day's
-/// [DayAgenda] with the help of [NewProblemScheduler] and [CardScheduler], [ShortPlanProblemSelector],
-/// [LongPlanProblemSelector] or [PathProblemSelector] chooses new problems and their order, [Rehearsals] fills the
-/// day before an interview, and [PlanShortfalls] reports what didn't fit.
+/// [DayAgenda] with the help of [NewProblemScheduler], [MockScheduler] and [CardScheduler],
+/// [ShortPlanProblemSelector], [LongPlanProblemSelector] or [PathProblemSelector] chooses new problems and their
+/// order, [Rehearsals] fills the day before an interview, and [PlanShortfalls] reports what didn't fit.
 @NullMarked
 package onsite.coach.plan;
 
