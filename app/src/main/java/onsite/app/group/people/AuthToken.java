@@ -17,13 +17,7 @@ import onsite.exercise.KebabCaseEnum;
 /// @param note its creator's description
 /// @param classrooms the numbers of the classes that an invitation is for
 public record AuthToken(
-        long n,
-        Optional<PersonId> person,
-        Role role,
-        String note,
-        Instant at,
-        Instant expires,
-        Set<Long> classrooms) {
+        long n, Optional<PersonId> person, Role role, String note, Instant at, Instant expires, Set<Long> classrooms) {
 
     public AuthToken {
         classrooms = Set.copyOf(classrooms);

@@ -57,8 +57,8 @@ public record InvitationService(Store store, Clock clock) {
 
     /// Who an invitation is for. Has no name and no email if it came from the command line.
     static Invitee invitee(AuthToken invitation) {
-        boolean isUnnamed = invitation.person().isEmpty()
-                && List.of(FIRST, COMMAND_LINE).contains(invitation.note());
+        boolean isUnnamed =
+                invitation.person().isEmpty() && List.of(FIRST, COMMAND_LINE).contains(invitation.note());
         return Invitee.of(isUnnamed ? "" : invitation.note());
     }
 

@@ -73,7 +73,9 @@ final class RosterInviter {
     }
 
     private void addMember(Member member, Invitee person, List<AuthToken> earlier, Optional<Classroom> classroom) {
-        if (classroom.isPresent() && member.role() == Role.MEMBER && !classroom.get().has(member)) {
+        if (classroom.isPresent()
+                && member.role() == Role.MEMBER
+                && !classroom.get().has(member)) {
             new ClassroomStore(app.store()).enroll(classroom.get().n(), member.person(), app.now());
             enrolled.add(member.name());
         } else {

@@ -34,7 +34,8 @@ final class RosterLineParser {
     /// @param form gets the first error, for the field `names`
     static List<RosterEntry> read(String text, Form form) {
         var parser = new RosterLineParser(form);
-        parser.readLines(text.replace("\\\"", "").replaceAll("[“”]", "\"").lines().toList());
+        parser.readLines(
+                text.replace("\\\"", "").replaceAll("[“”]", "\"").lines().toList());
         return parser.entries;
     }
 
@@ -43,8 +44,14 @@ final class RosterLineParser {
         for (number = 1; number <= lines.size(); number++) {
             Matcher header = MAIL_HEADER.matcher(lines.get(number - 1));
             boolean hasHeader = header.find();
-            String line = wrapped + " " + BULLET.matcher(header.replaceFirst("")).replaceFirst("");
-            int end = Invitee.EMAIL.matcher(line).results().mapToInt(MatchResult::end).max().orElse(0);
+            String line =
+                    wrapped + " " + BULLET.matcher(header.replaceFirst("")).replaceFirst("");
+            int end = Invitee.EMAIL
+                    .matcher(line)
+                    .results()
+                    .mapToInt(MatchResult::end)
+                    .max()
+                    .orElse(0);
             boolean wraps = number < lines.size()
                     && wraps(line.substring(0, end), line.substring(end), lines.get(number), hasHeader);
             wrapped = wraps ? line.substring(end) : "";
@@ -88,7 +95,8 @@ final class RosterLineParser {
             form.complain("names", RosterParser.openQuote(number));
         } else if (emails > 1 || (!line.contains("\t") && line.contains(emails == 1 ? "<" : "; "))) {
             readRecipients(items, line);
-        } else if (emails == 0 && items.stream().filter(RosterLineParser::endsWithComma).count() > 1) {
+        } else if (emails == 0
+                && items.stream().filter(RosterLineParser::endsWithComma).count() > 1) {
             refuseAsAmbiguous(line);
         } else if (!items.isEmpty()) {
             readCells(items);
@@ -122,7 +130,8 @@ final class RosterLineParser {
         String lastName = "";
         int joined = 0;
         int before = entries.size();
-        for (String item : items.stream().flatMap(RosterLineParser::splitAfterEmails).toList()) {
+        for (String item :
+                items.stream().flatMap(RosterLineParser::splitAfterEmails).toList()) {
             Invitee part = person(item);
             if (part.email().isEmpty() && (hasBareEmails || (endsWithComma(item) && !lastName.isEmpty()))) {
                 refuseAsAmbiguous(line);

@@ -65,8 +65,8 @@ final class RosterParser {
         String text = NOISE.matcher(form.value("names")).replaceAll("").replaceAll("\\p{Zs}", " ");
         List<RosterEntry> entries =
                 table(text).map(table -> rows(table, form)).orElseGet(() -> RosterLineParser.read(text, form));
-        entries.forEach(entry -> objection(entry.person())
-                .ifPresent(why -> form.complain("names", "Line " + entry.line() + " " + why)));
+        entries.forEach(entry ->
+                objection(entry.person()).ifPresent(why -> form.complain("names", "Line " + entry.line() + " " + why)));
         List<Invitee> people = withoutRepeats(entries, form);
         if (people.isEmpty() || people.size() > InvitationService.AT_ONCE_MAX) {
             form.complain("names", "Enter 1 to " + InvitationService.AT_ONCE_MAX + " names, one per line.");
@@ -104,7 +104,8 @@ final class RosterParser {
                 continue;
             }
             RosterEntry first = person.key().isEmpty() ? null : byName.putIfAbsent(person.key(), entry);
-            if (first == null || !(person.email().isEmpty() || first.person().email().isEmpty())) {
+            if (first == null
+                    || !(person.email().isEmpty() || first.person().email().isEmpty())) {
                 people.add(person);
             } else if (!person.email().equals(first.person().email())
                     || !entry.identity().equals(first.identity())) {
@@ -158,13 +159,16 @@ final class RosterParser {
             String login = table.cell(row, Column.LOGIN);
             // Gradebooks continue their header in rows such as Canvas's “Manual Posting”.
             boolean isHeader = row.cells().equals(table.header().cells())
-                    || (entries.isEmpty() && person.note().isEmpty() && row.cells().getFirst().isEmpty());
+                    || (entries.isEmpty()
+                            && person.note().isEmpty()
+                            && row.cells().getFirst().isEmpty());
             boolean isNobody = (person.email().isEmpty() && GRADEBOOK_ROWS.contains(person.key()))
                     || person.name().endsWith(PREVIEW_USER);
             if (row.open()) {
                 form.complain("names", openQuote(row.line()));
             } else if (!isHeader && !isNobody) {
-                entries.add(new RosterEntry(row.line(), person, login.isEmpty() ? row.cells().toString() : login));
+                entries.add(new RosterEntry(
+                        row.line(), person, login.isEmpty() ? row.cells().toString() : login));
             }
         }
         return entries;

@@ -51,7 +51,10 @@ public record Comments(AppContext app) {
         boolean found = false;
         for (ThreadStore.WorkThread thread : threads().withComment(id)) {
             String entry = thread.work() + "/" + id;
-            if (of(thread.person()).find(entry).filter(it -> it.body().authorId().equals(teacher.id())).isPresent()) {
+            if (of(thread.person())
+                    .find(entry)
+                    .filter(it -> it.body().authorId().equals(teacher.id()))
+                    .isPresent()) {
                 found = true;
                 app.store().journal(thread.person()).erasures().erase(Erasable.Type.COMMENT, entry, app.now());
                 if (latestByTeacher(thread.person(), thread.work()).isEmpty()) {
@@ -93,7 +96,8 @@ public record Comments(AppContext app) {
                 .filter(accepted -> !accepted.at().isBefore(stored.at()))
                 .isPresent();
         if (!isSolved) {
-            String hint = "A teacher commented on [your code](" + SharedWorkPages.ownAddress(stored.id().text()) + ").";
+            String hint = "A teacher commented on [your code]("
+                    + SharedWorkPages.ownAddress(stored.id().text()) + ").";
             new HintLog(journal).record(ExerciseStage.whole(exercise), TutorExchange.ofMistake(hint, true), app.now());
         }
     }

@@ -56,7 +56,9 @@ public record Inbox(AppContext app) {
 
     /// The newest of what no teacher has opened yet.
     public List<Item> unreadByTeachers(List<Member> students, int limit) {
-        return forTeachers(students, ThreadStore.WorkThread::unreadByTeachers).limit(limit).toList();
+        return forTeachers(students, ThreadStore.WorkThread::unreadByTeachers)
+                .limit(limit)
+                .toList();
     }
 
     private Stream<Item> forTeachers(List<Member> students, Predicate<ThreadStore.WorkThread> wanted) {
@@ -64,7 +66,8 @@ public record Inbox(AppContext app) {
         return new ThreadStore(app.store())
                 .forTeachers().stream()
                         .filter(wanted.and(thread -> members.containsKey(thread.person())))
-                        .flatMap(thread -> forTeachers(Objects.requireNonNull(members.get(thread.person())), thread).stream());
+                        .flatMap(thread ->
+                                forTeachers(Objects.requireNonNull(members.get(thread.person())), thread).stream());
     }
 
     private Optional<Item> forTeachers(Member owner, ThreadStore.WorkThread thread) {
@@ -79,7 +82,8 @@ public record Inbox(AppContext app) {
         boolean hasWritten = new Comments(app)
                 .on(owner.person(), thread.work()).stream()
                         .anyMatch(entry -> !entry.body().byTeacher());
-        String note = owner.name() + (!hasWritten ? " shared this" : thread.commented() ? " replied" : " has a question");
+        String note =
+                owner.name() + (!hasWritten ? " shared this" : thread.commented() ? " replied" : " has a question");
         return title(user, thread.work())
                 .map(title -> new Item(
                         title, note, SharedWorkPages.teachersAddress(owner, thread.work()), thread.unreadByTeachers()));

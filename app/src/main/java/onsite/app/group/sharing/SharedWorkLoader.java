@@ -65,7 +65,8 @@ public record SharedWorkLoader(AppContext app, List<Feature> features, SubjectSo
     private SharedWork ofSubmission(Member owner, UserContext user, StoredSubmission stored, SharingRules rules) {
         Submission code = stored.submission();
         List<TryQueries.Try> tries = tries(user, stored, rules);
-        Optional<StoredSubmission> previous = previous(tries, stored).flatMap(user.journal().history()::find);
+        Optional<StoredSubmission> previous =
+                previous(tries, stored).flatMap(user.journal().history()::find);
         List<String> facts = new ArrayList<>(
                 List.of(code.language().label(), app.formatted(stored.at()).words()));
         previous.ifPresent(_ -> facts.add("Changes since the previous try are marked"));
@@ -79,7 +80,11 @@ public record SharedWorkLoader(AppContext app, List<Feature> features, SubjectSo
                 result(user, stored),
                 code.language().id(),
                 ReviewedFile.of(previous.orElse(stored).submission().files(), code.files()),
-                tries.reversed().stream().limit(TRIES_MAX).map(this::link).toList().reversed(),
+                tries.reversed().stream()
+                        .limit(TRIES_MAX)
+                        .map(this::link)
+                        .toList()
+                        .reversed(),
                 Optional.of(stored));
     }
 
@@ -96,7 +101,8 @@ public record SharedWorkLoader(AppContext app, List<Feature> features, SubjectSo
 
     private static Optional<SubmissionId> previous(List<TryQueries.Try> tries, StoredSubmission stored) {
         return tries.reversed().stream()
-                .filter(each -> each.language().equals(stored.submission().language().id()))
+                .filter(each ->
+                        each.language().equals(stored.submission().language().id()))
                 .map(TryQueries.Try::id)
                 .dropWhile(id -> !id.equals(stored.id()))
                 .skip(1)
@@ -115,7 +121,9 @@ public record SharedWorkLoader(AppContext app, List<Feature> features, SubjectSo
     private Html result(UserContext user, StoredSubmission stored) {
         Optional<Problem> problem = user.problems().of(stored);
         ExerciseId exercise = ExerciseStage.whole(stored.submission().exercise());
-        if (problem.isPresent() || stored.judgement().isEmpty() || user.exercises().find(exercise).isEmpty()) {
+        if (problem.isPresent()
+                || stored.judgement().isEmpty()
+                || user.exercises().find(exercise).isEmpty()) {
             return app.templates().part("group/sharing/result", app.results().view(stored, problem));
         }
         Judgement judgement = stored.judgement().get();

@@ -71,8 +71,7 @@ public record SharedWorkPages(AppContext app, SharedWorkLoader loader) implement
     }
 
     private void list(Context context) {
-        List<Inbox.Item> items =
-                new Inbox(app).ofTeachers(new MemberStore(app.store()).all());
+        List<Inbox.Item> items = new Inbox(app).ofTeachers(new MemberStore(app.store()).all());
         app.show(context, "group/sharing/list", "Shared with you", Section.TEACHING, items);
         context.header("Cache-Control", "no-store");
     }
@@ -97,7 +96,8 @@ public record SharedWorkPages(AppContext app, SharedWorkLoader loader) implement
     private SharedWorkView view(Context context, SharedWork work, CommentForm form) {
         List<SharedWorkView.Posted> comments = new Comments(app)
                 .on(work.owner().person(), work.id()).stream()
-                        .map(entry -> new SharedWorkView.Posted(entry.id(), entry.body(), app.formatted(entry.addedAt())))
+                        .map(entry ->
+                                new SharedWorkView.Posted(entry.id(), entry.body(), app.formatted(entry.addedAt())))
                         .toList();
         return new SharedWorkView(work, reader(context), comments, form);
     }
@@ -113,7 +113,9 @@ public record SharedWorkPages(AppContext app, SharedWorkLoader loader) implement
         String text = Comment.typed(context);
         Optional<String> complaint = Comment.complaint(text);
         // The member may have taken the work back in another tab, and then this form didn't say that it shares.
-        if (complaint.isEmpty() && work.isPrivate() && !FormParams.field(context, "share").equals("yes")) {
+        if (complaint.isEmpty()
+                && work.isPrivate()
+                && !FormParams.field(context, "share").equals("yes")) {
             complaint = Optional.of("Your teachers can't see this " + work.noun() + ", so sending this shares it.");
         }
         CommentForm form = form(context, work, text, complaint.orElse(""));

@@ -53,14 +53,16 @@ public record SharedWorkView(SharedWork work, Member reader, List<Posted> commen
 
     public List<Posted> at(String file, int line) {
         return comments.stream()
-                .filter(each -> each.comment().file().equals(file) && each.comment().line() == line)
+                .filter(each ->
+                        each.comment().file().equals(file) && each.comment().line() == line)
                 .toList();
     }
 
     /// Those about the work as a whole, and those whose line is gone, as after deleting a recording.
     public List<Posted> general() {
         return comments.stream()
-                .filter(each -> !work.hasLine(each.comment().file(), each.comment().line()))
+                .filter(each ->
+                        !work.hasLine(each.comment().file(), each.comment().line()))
                 .toList();
     }
 

@@ -52,8 +52,9 @@ public final class SharingRules {
 
     Access to(StoredSubmission stored) {
         boolean isOwnInput = stored.scope() instanceof TestScope.Custom;
-        Optional<Instant> since =
-                isOwnInput ? Optional.empty() : assignedSince(stored.submission().exercise());
+        Optional<Instant> since = isOwnInput
+                ? Optional.empty()
+                : assignedSince(stored.submission().exercise());
         return to(stored.id(), stored.at(), since);
     }
 

@@ -64,7 +64,8 @@ public final class ThreadStore {
 
     /// @return false if it has no thread
     boolean unshare(PersonId person, String work) {
-        return store.update(person, "update threads set shared = 0 where person = ? and work = ?", person.n(), work) > 0;
+        return store.update(person, "update threads set shared = 0 where person = ? and work = ?", person.n(), work)
+                > 0;
     }
 
     public void unshareAll(PersonId person) {

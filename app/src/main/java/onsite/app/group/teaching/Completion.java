@@ -34,7 +34,8 @@ public record Completion(String id, String name, String status, Optional<Count> 
         if (assignment.task() instanceof Assignment.Plan plan
                 && plan.exercises().isEmpty()) {
             boolean follows = progress.follows(member.person(), assignment, plan);
-            return new Completion(member.id(), member.name(), follows ? "Uses the plan" : "Doesn't use the plan", Optional.empty());
+            return new Completion(
+                    member.id(), member.name(), follows ? "Uses the plan" : "Doesn't use the plan", Optional.empty());
         }
         List<ExerciseId> assigned = assignment.task().exercises().stream()
                 .filter(id -> finder.apply(id).isPresent())

@@ -27,10 +27,9 @@ public record DueAssignments(Store store, LocalDate today) {
     /// Sorted by due date. Empty for teachers.
     public List<AssignedExercise> of(PersonId person, ExerciseRegistry exercises) {
         var assignments = new AssignmentStore(store);
-        List<Assignment> lists =
-                assignments.dueSince(today.minusDays(Assignment.DAYS_AFTER_DUE), person).stream()
-                        .filter(each -> each.task() instanceof Assignment.ExerciseList)
-                        .toList();
+        List<Assignment> lists = assignments.dueSince(today.minusDays(Assignment.DAYS_AFTER_DUE), person).stream()
+                .filter(each -> each.task() instanceof Assignment.ExerciseList)
+                .toList();
         if (lists.isEmpty()
                 || !new MemberStore(store).find(person).map(Member::role).equals(Optional.of(Role.MEMBER))) {
             return List.of();

@@ -13,7 +13,12 @@ import onsite.app.group.sharing.Inbox;
 /// @param comments their work that's shared or has comments; on Today, only what's unread
 /// @param teachers their names
 public record MemberAssignmentsView(
-        List<Card> assignments, Optional<Boolean> consent, boolean sharesCompletion, boolean sharesCode, List<Inbox.Item> comments, String teachers) {
+        List<Card> assignments,
+        Optional<Boolean> consent,
+        boolean sharesCompletion,
+        boolean sharesCode,
+        List<Inbox.Item> comments,
+        String teachers) {
     public MemberAssignmentsView {
         assignments = List.copyOf(assignments);
         comments = List.copyOf(comments);

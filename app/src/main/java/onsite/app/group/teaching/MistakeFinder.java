@@ -52,7 +52,8 @@ public final class MistakeFinder {
     /// @param runs whose code teachers may read
     Found find(List<Run> runs) {
         List<Run> wrong = runs.stream().filter(MistakeFinder::canBeNamed).toList();
-        Map<SubmissionId, String> known = mistakes.of(wrong.stream().map(Run::id).toList());
+        Map<SubmissionId, String> known =
+                mistakes.of(wrong.stream().map(Run::id).toList());
         List<Run> open = wrong.stream()
                 .filter(run -> !known.containsKey(run.id()) && !failed.contains(run.id()))
                 .toList();
@@ -73,10 +74,19 @@ public final class MistakeFinder {
     private void compare(Run run) {
         PersonId person = run.work().person();
         try {
-            Submission code = app.store().journal(person).history().find(run.id()).orElseThrow().submission();
+            Submission code = app.store()
+                    .journal(person)
+                    .history()
+                    .find(run.id())
+                    .orElseThrow()
+                    .submission();
             // As nobody in the group, so that it uses up no member's turns.
             List<String> names = app.sideTasks()
-                    .run(PersonId.LOCAL, () -> app.submissions().grader(person, code.exercise()).mistakes(code));
+                    .run(
+                            PersonId.LOCAL,
+                            () -> app.submissions()
+                                    .grader(person, code.exercise())
+                                    .mistakes(code));
             mistakes.put(person, run.id(), String.join("; or like one that ", names));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();

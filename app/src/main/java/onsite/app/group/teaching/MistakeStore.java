@@ -16,7 +16,8 @@ record MistakeStore(Store store) {
         if (submissions.isEmpty()) {
             return Map.of();
         }
-        return store.read(handle -> handle.createQuery("select submission, mistake from mistakes where submission in (<ids>)")
+        return store.read(handle -> handle.createQuery(
+                        "select submission, mistake from mistakes where submission in (<ids>)")
                 .bindList("ids", submissions)
                 .map((row, _) -> Map.entry(new SubmissionId(row.getString(1)), row.getString(2)))
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));

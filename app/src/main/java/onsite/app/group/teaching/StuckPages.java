@@ -71,7 +71,8 @@ public final class StuckPages implements Routes {
     }
 
     private TeacherViewBuilder builder(Context context, Assignment assignment) {
-        return new TeacherViewBuilder(course, List.of(assignment), Optional.empty(), app.user(context).exercises(), mistakes);
+        return new TeacherViewBuilder(
+                course, List.of(assignment), Optional.empty(), app.user(context).exercises(), mistakes);
     }
 
     private void open(Context context) {
@@ -127,11 +128,15 @@ public final class StuckPages implements Routes {
         Map<PersonId, Run> latest = new HashMap<>();
         for (Run run : AssignmentProgressQueries.shared(course.assignments()).tries(exercise, assignment.at())) {
             if (run.isSince(since)) {
-                latest.merge(run.work().person(), run, (before, after) -> before.submitted() && !after.submitted() ? before : after);
+                latest.merge(
+                        run.work().person(),
+                        run,
+                        (before, after) -> before.submitted() && !after.submitted() ? before : after);
             }
         }
         List<CodeRow> rows = course.enrollment().students(assignment).stream()
-                .flatMap(member -> Optional.ofNullable(latest.get(member.person())).map(run -> row(member, run)).stream())
+                .flatMap(member ->
+                        Optional.ofNullable(latest.get(member.person())).map(run -> row(member, run)).stream())
                 .toList();
         var view = new Code(assignment, app.user(context).exercises().name(exercise), rows);
         app.show(context, "group/teaching/code", "Code for " + view.exercise(), Section.TEACHING, view);
@@ -144,6 +149,9 @@ public final class StuckPages implements Routes {
                 ? new VerdictBadge("Passed the examples", "circle-dashed", "v-wait")
                 : run.verdict().map(VerdictBadge::of).orElse(VerdictBadge.WAITING);
         return new CodeRow(
-                member.name(), SharedWorkPages.teachersAddress(member, run.id().text()), verdict, app.formatted(run.at()));
+                member.name(),
+                SharedWorkPages.teachersAddress(member, run.id().text()),
+                verdict,
+                app.formatted(run.at()));
     }
 }

@@ -62,7 +62,8 @@ public final class TeacherPages implements Routes {
         List<Assignment> assignments = course.current().stream()
                 .filter(each -> chosen.isEmpty() || each.classroom().equals(chosen.map(Classroom::n)))
                 .toList();
-        var overview = new TeacherViewBuilder(course, assignments, chosen, app.user(context).exercises(), mistakes);
+        var overview = new TeacherViewBuilder(
+                course, assignments, chosen, app.user(context).exercises(), mistakes);
         Enrollment enrollment = course.enrollment();
         List<Inbox.Item> unread = new Inbox(app)
                 .unreadByTeachers(chosen.map(enrollment::students).orElse(enrollment.students()), UNREAD_MAX);

@@ -156,19 +156,21 @@ final class TeacherViewBuilder {
 
     /// Finds each stuck member's failing input, and the named mistake of those who share their code.
     private Explained explain(Assignment assignment, List<Tally> tallies) {
-        List<Run> runs =
-                tallies.stream().flatMap(tally -> tally.stuck().values().stream()).toList();
+        List<Run> runs = tallies.stream()
+                .flatMap(tally -> tally.stuck().values().stream())
+                .toList();
         Map<PersonId, Instant> codeSince = course.assignments().codeSince(assignment);
         Map<SubmissionId, FailedTest> tests =
                 work.failedTests(runs.stream().map(Run::id).toList());
-        MistakeFinder.Found found =
-                mistakes.find(runs.stream().filter(run -> run.isSince(codeSince)).toList());
+        MistakeFinder.Found found = mistakes.find(
+                runs.stream().filter(run -> run.isSince(codeSince)).toList());
         Map<SubmissionId, Stuck> byRun = new HashMap<>();
         for (Tally tally : tallies) {
             Map<FailedTest, FailedTest> shown = new HashMap<>();
             tally.stuck().forEach((member, run) -> {
                 Optional<FailedTest> test = Optional.ofNullable(tests.get(run.id()))
-                        .map(failed -> shown.computeIfAbsent(failed, _ -> course.shown(tally.exercise().id(), failed)));
+                        .map(failed -> shown.computeIfAbsent(
+                                failed, _ -> course.shown(tally.exercise().id(), failed)));
                 String mistake = found.mistakes().getOrDefault(run.id(), "");
                 byRun.put(run.id(), new Stuck(member, run, test, mistake, run.isSince(codeSince)));
             });
@@ -201,9 +203,10 @@ final class TeacherViewBuilder {
 
     private Row row(Tally tally) {
         Map<String, List<String>> byVerdict = new TreeMap<>();
-        tally.stuck().forEach((member, run) -> byVerdict
-                .computeIfAbsent(run.verdict().orElseThrow().label(), _ -> new ArrayList<>())
-                .add(member.name()));
+        tally.stuck()
+                .forEach((member, run) -> byVerdict
+                        .computeIfAbsent(run.verdict().orElseThrow().label(), _ -> new ArrayList<>())
+                        .add(member.name()));
         return new Row(
                 tally.exercise().name(),
                 ExerciseRegistry.address(tally.exercise().id()),
@@ -276,8 +279,11 @@ final class TeacherViewBuilder {
         int same = largest.members().size();
         boolean isShared = same > 1 || stuck == 1;
         return new TeacherView.Topic(
-                (stuck == 1 ? "One person is" : stuck + " people are") + " stuck on " + tally.exercise().name(),
-                isShared ? who(same, stuck) + " " + largest.cause(same > 1) + "." : "Each of them fails in a different way.",
+                (stuck == 1 ? "One person is" : stuck + " people are") + " stuck on "
+                        + tally.exercise().name(),
+                isShared
+                        ? who(same, stuck) + " " + largest.cause(same > 1) + "."
+                        : "Each of them fails in a different way.",
                 TeacherPages.PATH + "/" + tally.assignment().n(),
                 isShared ? largest.byTest().getFirst().getFirst().test() : Optional.empty());
     }

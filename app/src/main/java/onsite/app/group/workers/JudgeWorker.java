@@ -213,8 +213,7 @@ public final class JudgeWorker implements AutoCloseable {
         BooleanSupplier disturbed = () -> closing || stalls.count() > before;
         try (WorkerHealth.Job job = health.begin(id)) {
             Consumer<SubmissionEvent> steps = step -> report(id, step);
-            return new JudgingJobAttempt(
-                            id, owner(id), store, clock, steps, leave, disturbed, job, toolchains)
+            return new JudgingJobAttempt(id, owner(id), store, clock, steps, leave, disturbed, job, toolchains)
                     .run(graders, failures);
         } catch (StoreUnusableException _) {
             signaling.execute(() -> attempt(this::beat)); // which stops it from taking the job again

@@ -12,4 +12,11 @@ import onsite.app.platform.store.SessionId;
 /// @param lines the whole round, which quotes link to
 /// @param next the exercise for its main weakness
 /// @param round its id; empty if a teacher can't read this kind of round
-public record DebriefParts(Html head, Html text, Html facts, Html coach, Html lines, Optional<Recommendation> next, Optional<SessionId> round) {}
+public record DebriefParts(
+        Html head,
+        Html text,
+        Html facts,
+        Html coach,
+        Html lines,
+        Optional<Recommendation> next,
+        Optional<SessionId> round) {}

@@ -147,13 +147,15 @@ public final class AssignmentStore {
     public Map<PersonId, Instant> codeSince(Assignment assignment) {
         String query = assignment
                 .classroom()
-                .map(n -> "select person, e.at from consents join enrollments e using (person) where class = " + n + " and")
+                .map(n -> "select person, e.at from consents join enrollments e using (person) where class = " + n
+                        + " and")
                 .orElse("select person, 0 from consents where");
         Map<PersonId, Instant> since = new HashMap<>();
         store.list(query + " code = 1", (row, _) -> Map.entry(new PersonId(row.getLong(1)), row.getLong(2)))
                 .forEach(joined -> since.put(
                         joined.getKey(),
-                        Instant.ofEpochMilli(Math.max(joined.getValue(), assignment.at().toEpochMilli()))));
+                        Instant.ofEpochMilli(
+                                Math.max(joined.getValue(), assignment.at().toEpochMilli()))));
         return since;
     }
 

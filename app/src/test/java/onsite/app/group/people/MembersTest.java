@@ -139,7 +139,8 @@ class MembersTest {
     void anInvitationFillsInWhatItsSenderTyped() throws Exception {
         for (String line : List.of("Noa Lee <Noa@x.example>", "Noa Lee\tnoa@x.example", "noa@x.example, Noa Lee")) {
             assertThat(one.nobody().get(invite(line)).body()).contains("value=\"Noa Lee\"", "value=\"noa@x.example\"");
-            String newest = find("/people/invitations/\\d+/withdraw", mara().get("/people").body());
+            String newest = find(
+                    "/people/invitations/\\d+/withdraw", mara().get("/people").body());
             mara().form(newest, Map.of());
         }
         assertThat(one.nobody().get(invite("Lee, Noa")).body()).contains("value=\"Lee, Noa\"");
@@ -397,8 +398,7 @@ class MembersTest {
     @Test
     void aFormOutlivesItsSignInAndOnlyItsAuthorCanSendItAgain() throws Exception {
         ApiClient before = one.signedIn("Uwe");
-        var fields = Map.of(
-                "text", "Slept <well>", "onsite-journal", journalOf(before), "onsite-page", "/day?x=1");
+        var fields = Map.of("text", "Slept <well>", "onsite-journal", journalOf(before), "onsite-page", "/day?x=1");
         before.form("/account/sign-out-everywhere", Map.of());
 
         var refused = asPage(before).form("/day/wins", fields);

@@ -94,7 +94,9 @@ class InvitingAgainTest extends TeachingFixture {
         String monday = classNamed("Monday");
 
         for (String path : List.of(monday + "/roster", PEOPLE)) {
-            assertThat(text(teacher.form(path, ANA))).contains("already invited").doesNotContain("/join/", "New link");
+            assertThat(text(teacher.form(path, ANA)))
+                    .contains("already invited")
+                    .doesNotContain("/join/", "New link");
         }
         for (String path : List.of(monday, PEOPLE)) {
             assertThat(teacher.form(path + "/renew", number).statusCode()).isEqualTo(404);

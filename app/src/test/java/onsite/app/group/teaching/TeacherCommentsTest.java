@@ -62,7 +62,9 @@ class TeacherCommentsTest extends TeachingFixture {
 
         send(ada, page(ada, remark.select("a").last().attr("href")), "Why?");
         assertThat(page(teacher, "/teaching").select(".inbox").text()).contains("Ada replied");
-        assertThat(page(teacher, forTeachers("Ada", second)).select("tr.remark .comment-text").eachText())
+        assertThat(page(teacher, forTeachers("Ada", second))
+                        .select("tr.remark .comment-text")
+                        .eachText())
                 .hasSize(2)
                 .endsWith("Why?");
         assertThat(page(teacher, "/teaching").select(".inbox")).isEmpty();
@@ -139,7 +141,10 @@ class TeacherCommentsTest extends TeachingFixture {
 
         classrooms.enroll(monday, person("Ada"), later());
 
-        assertPrivate("Ada", earlier, "/teaching/" + assignments.dueSince(TODAY).getFirst().n());
+        assertPrivate(
+                "Ada",
+                earlier,
+                "/teaching/" + assignments.dueSince(TODAY).getFirst().n());
         assertOpen("Ada", wrong("Ada", "later"));
     }
 
@@ -149,11 +154,15 @@ class TeacherCommentsTest extends TeachingFixture {
         SubmissionId first = wrong("Ada", "first");
         SubmissionId second = wrong("Ada", "second");
 
-        String address = page(ada, "/submissions/" + second).expectFirst("a[href^=/shared/]").attr("href");
+        String address = page(ada, "/submissions/" + second)
+                .expectFirst("a[href^=/shared/]")
+                .attr("href");
         ada.form(page(ada, address).expectFirst("#access").attr("action"), Map.of());
 
         assertThat(page(teacher, "/teaching").select(".inbox").text()).contains("Two Sum", "Ada shared this");
-        assertThat(page(teacher, forTeachers("Ada", second)).select(".reviewed-file code").eachText())
+        assertThat(page(teacher, forTeachers("Ada", second))
+                        .select(".reviewed-file code")
+                        .eachText())
                 .containsExactly("second");
         assertPrivate("Ada", first, "/teaching");
         send(teacher, page(teacher, forTeachers("Ada", second)), "Look at the loop.");
@@ -268,7 +277,8 @@ class TeacherCommentsTest extends TeachingFixture {
         ApiClient leaving = stuckOn("Cy", "[[1,1],2]");
         ApiClient other = stuckOn("Dee", "[[4,5],9]");
         Document groups = page(teacher, assignment);
-        assertThat(groups.select(".mistake h3").first().text()).isEqualTo("3 people get Wrong Answer on the same input");
+        assertThat(groups.select(".mistake h3").first().text())
+                .isEqualTo("3 people get Wrong Answer on the same input");
         assertThat(groups.select(".names a")).isEmpty();
         answer(leaving, "no");
 
@@ -298,9 +308,13 @@ class TeacherCommentsTest extends TeachingFixture {
         send(ada, page(ada, "/shared/" + id), "Wombat");
         assertThat(ada.get("/export.json").body()).contains("Quokka", "Wombat");
 
-        String delete = page(ada, "/shared/" + id).expectFirst(".line-comment:contains(Wombat) a").attr("href");
+        String delete = page(ada, "/shared/" + id)
+                .expectFirst(".line-comment:contains(Wombat) a")
+                .attr("href");
         ada.form(delete, Map.of());
-        assertThat(page(teacher, forTeachers("Ada", id)).text()).contains("Quokka").doesNotContain("Wombat");
+        assertThat(page(teacher, forTeachers("Ada", id)).text())
+                .contains("Quokka")
+                .doesNotContain("Wombat");
         ada.form(delete.replace(TrashLink.DELETE, TrashLink.ERASE), Map.of());
         assertThat(rowsWith("Wombat")).isZero();
         assertThat(rowsWith("Quokka")).isOne();
@@ -370,7 +384,8 @@ class TeacherCommentsTest extends TeachingFixture {
     }
 
     private static void assertOpen(String name, SubmissionId id) throws Exception {
-        assertThat(page(teacher, forTeachers(name, id)).select(".reviewed-file")).isNotEmpty();
+        assertThat(page(teacher, forTeachers(name, id)).select(".reviewed-file"))
+                .isNotEmpty();
     }
 
     /// No page links to it, and it answers like work that doesn't exist.
@@ -381,7 +396,8 @@ class TeacherCommentsTest extends TeachingFixture {
         String unknown = "9".repeat(26);
         assertThat(text(response).replace(id.text(), unknown))
                 .isEqualTo(text(teacher.get(forTeachers(name, new SubmissionId(unknown)))));
-        assertThat(teacher.form(address + "/comments", Map.of("text", "Hello")).statusCode()).isEqualTo(404);
+        assertThat(teacher.form(address + "/comments", Map.of("text", "Hello")).statusCode())
+                .isEqualTo(404);
         for (String path : List.of("/teaching", "/teaching/work", assignment, assignment + "/code")) {
             assertThat(teacher.get(path).body()).as(path).doesNotContain(address, PRIVATE);
         }

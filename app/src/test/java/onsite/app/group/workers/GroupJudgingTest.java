@@ -188,7 +188,8 @@ class GroupJudgingTest {
         Path wrapper = Files.writeString(folder.resolve("python3"), """
                 #!/bin/sh
                 '%s' "$@" | sed '1s/^3[.]15[.].*/3.16.2/'
-                """.formatted(ExecutableFinder.find("python3").orElseThrow()));
+                """.formatted(
+                        ExecutableFinder.find("python3").orElseThrow()));
         assertThat(wrapper.toFile().setExecutable(true)).isTrue();
         Path log = folder.resolve("newer.log");
         var workers = new ArrayList<Process>();

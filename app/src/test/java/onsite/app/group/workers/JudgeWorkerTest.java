@@ -74,8 +74,8 @@ class JudgeWorkerTest {
     private final PersonId ben = store.person("Ben", Instant.EPOCH);
     private final MovedClock clock = new MovedClock();
     private WorkerHealth.Check machine = _ -> MachineCheck.Result.WORKS;
-    private final Map<Language, Set<String>> releases = new ConcurrentHashMap<>(
-            Map.of(Language.JAVA, Set.of("JDK 25"), Language.PYTHON, Set.of("Python 3.15")));
+    private final Map<Language, Set<String>> releases =
+            new ConcurrentHashMap<>(Map.of(Language.JAVA, Set.of("JDK 25"), Language.PYTHON, Set.of("Python 3.15")));
     private SubmissionService server;
 
     private record Run(String source, JudgingListener progress, BlockingQueue<Judgement> result) {

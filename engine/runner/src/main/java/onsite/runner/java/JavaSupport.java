@@ -59,7 +59,8 @@ final class JavaSupport implements Installation {
     public String release() {
         try {
             Matcher feature = FEATURE.matcher(Files.readString(jdk.home().resolve("release")));
-            return "JDK " + (feature.find() ? feature.group(1) : Runtime.version().feature());
+            return "JDK "
+                    + (feature.find() ? feature.group(1) : Runtime.version().feature());
         } catch (IOException _) {
             return "JDK " + Runtime.version().feature();
         }

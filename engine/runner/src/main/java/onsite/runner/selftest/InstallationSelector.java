@@ -86,7 +86,8 @@ public final class InstallationSelector implements AutoCloseable {
                 .distinct()
                 .toList();
         var releases = new HashSet<String>();
-        for (InstallationCandidate candidate : selected.isEmpty() ? first().stream().toList() : selected) {
+        for (InstallationCandidate candidate :
+                selected.isEmpty() ? first().stream().toList() : selected) {
             candidate.watch();
             Optional<Installation> current = candidate.hasChanged()
                     ? definition.installations(best, new VersionQueries()).findFirst()

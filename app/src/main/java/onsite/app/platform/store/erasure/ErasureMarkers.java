@@ -78,8 +78,19 @@ final class ErasureMarkers {
                         .collect(Collectors.toSet()));
             case EXERCISE -> practice(Set.of(ExerciseId.OWN + ":" + id));
             case STORY, APPLICATION, OFFER, NEGOTIATION -> Erasure.randomIds(id).map(Erasure::fingerprint);
-            case CONVERSATION, NOTE, COMMENT, LIST, QUESTION, PROBLEM, DESIGN, WIN, PAY, PREFERENCES, SIGNATURE, PLAN, IMPORT ->
-                Stream.empty();
+            case CONVERSATION,
+                    NOTE,
+                    COMMENT,
+                    LIST,
+                    QUESTION,
+                    PROBLEM,
+                    DESIGN,
+                    WIN,
+                    PAY,
+                    PREFERENCES,
+                    SIGNATURE,
+                    PLAN,
+                    IMPORT -> Stream.empty();
         };
     }
 

@@ -153,7 +153,8 @@ public final class Trash {
     static boolean isMoved(Erasable.Type type) {
         return switch (type) {
             case ROUND, CODE, CONVERSATION, APPLICATION, NEGOTIATION, PREFERENCES, SIGNATURE, PLAN, DRAFT -> true;
-            case NOTE, COMMENT, LIST, QUESTION, PROBLEM, DESIGN, EXERCISE, DECK, CARD, STORY, WIN, OFFER, PAY, IMPORT -> false;
+            case NOTE, COMMENT, LIST, QUESTION, PROBLEM, DESIGN, EXERCISE, DECK, CARD, STORY, WIN, OFFER, PAY, IMPORT ->
+                false;
         };
     }
 }
