@@ -128,7 +128,7 @@ record JudgingJobAttempt(
 
     /// A shutdown may kill the sandboxed program, which looks like a crash. A program starved of CPU looks as if it
     /// slept. A broken compiler looks like a compile error. Another release may even accept what the group's
-    rejects.
+    /// rejects.
     private boolean isTrusted(Judgement judgement) throws InterruptedException {
         if (!toolchains.stillAllows(judgement.exercise(), judgement.language())) {
             return false;
