@@ -42,7 +42,8 @@ final class AssignmentPageBench {
                 "/teaching/list",
                 "due=" + due + "&exercise=problem:" + PROBLEM + "&exercise=problem:three-sum&exercise=problem:trie");
         try (Stream<Path> files = Files.list(problems.resolve(PROBLEM).resolve("submissions/wrong_answer"))) {
-            for (Path file : files.filter(it -> it.toString().endsWith(".py")).sorted().toList()) {
+            for (Path file :
+                    files.filter(it -> it.toString().endsWith(".py")).sorted().toList()) {
                 judged.add(teacher.submit(PROBLEM, "python", Files.readString(file)));
             }
         }

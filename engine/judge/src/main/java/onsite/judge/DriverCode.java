@@ -41,7 +41,9 @@ record DriverCode(Driver driver, Signature signature, Submission submission) {
     boolean onlyRepeats() {
         return driver.callsSolution()
                 && driver.given().isBlank()
-                && driver.starter().strip().equals(StarterCode.of(signature, submission.language()).strip());
+                && driver.starter()
+                        .strip()
+                        .equals(StarterCode.of(signature, submission.language()).strip());
     }
 
     Submission withDriver() {
@@ -106,7 +108,8 @@ record DriverCode(Driver driver, Signature signature, Submission submission) {
         int parameters = asked.parameters().size();
         return source.functions().stream()
                 .filter(each -> NameMatcher.alike(each.name(), asked.name()))
-                .min(Comparator.comparing((SourceText.Function each) -> each.name().startsWith("_"))
+                .min(Comparator.comparing(
+                                (SourceText.Function each) -> each.name().startsWith("_"))
                         .thenComparing(each -> each.parameters().size() != parameters)
                         .thenComparing(each -> GO_RECEIVER
                                 .matcher(source.bare().substring(each.start()))

@@ -118,23 +118,41 @@ class AssigningTest {
                 Visit ines = stage.visit(onsite, Look.PHONE)) {
             var task = new Assignment.ExerciseList(List.of(ExerciseId.of("two-sum")));
             new AssignmentStore(store)
-                    .add("Week 1", task, LocalDate.now(ZoneId.systemDefault()).plusDays(3), Instant.now(), Optional.empty());
+                    .add(
+                            "Week 1",
+                            task,
+                            LocalDate.now(ZoneId.systemDefault()).plusDays(3),
+                            Instant.now(),
+                            Optional.empty());
             signIn(mara, onsite, store, "Mara", Role.TEACHER);
             signIn(ines, onsite, store, "Ines", Role.MEMBER);
-            ines.open("/today").page().getByLabel("read and comment on the code").check();
+            ines.open("/today")
+                    .page()
+                    .getByLabel("read and comment on the code")
+                    .check();
             ines.button("Share").click();
             getStuck(onsite, store, new MemberStore(store).all().getFirst().person(), "finds_itself.py");
             for (int i = 1; i < 30; i++) {
-                PersonId person = new MemberStore(store).add("Student " + i, Role.MEMBER, Instant.now()).person();
+                PersonId person = new MemberStore(store)
+                        .add("Student " + i, Role.MEMBER, Instant.now())
+                        .person();
                 new AssignmentStore(store).setConsent(person, true, Instant.now());
                 new AssignmentStore(store).setCodeConsent(person, true, Instant.now());
-                getStuck(onsite, store, person, i < 12 ? "finds_itself.py" : OTHER_MISTAKES.get(i % OTHER_MISTAKES.size()));
+                getStuck(
+                        onsite,
+                        store,
+                        person,
+                        i < 12 ? "finds_itself.py" : OTHER_MISTAKES.get(i % OTHER_MISTAKES.size()));
             }
 
             assertThat(mara.open("/").page().locator("#topic")).hasText("30 people are stuck on Two Sum");
-            mara.page().waitForCondition(() -> store.number("select count(*) from mistakes") == 30, new Page.WaitForConditionOptions().setTimeout(120_000));
+            mara.page()
+                    .waitForCondition(
+                            () -> store.number("select count(*) from mistakes") == 30,
+                            new Page.WaitForConditionOptions().setTimeout(120_000));
             click(mara, "See who's stuck");
-            assertThat(mara.page().locator(".mistake h3").first()).containsText("12 people have code that behaves like a solution that");
+            assertThat(mara.page().locator(".mistake h3").first())
+                    .containsText("12 people have code that behaves like a solution that");
             assertThat(mara.page().locator(".mistake")).hasCount(1 + OTHER_MISTAKES.size());
             mara.seeNoBarrier("an assignment's page");
             mara.page().getByLabel("Your comment to all 12").fill("Can an element be its own partner?");
@@ -174,11 +192,20 @@ class AssigningTest {
         try (var http = HttpClient.newHttpClient()) {
             http.send(request.build(), HttpResponse.BodyHandlers.discarding());
         }
-        StoredSubmission judged = store.journal(person).history().lastRun(ExerciseId.of("two-sum")).orElseThrow();
+        StoredSubmission judged = store.journal(person)
+                .history()
+                .lastRun(ExerciseId.of("two-sum"))
+                .orElseThrow();
         for (int i = 0; i < 2; i++) {
             SubmissionId copy = SubmissionId.next(judged.at(), new SecureRandom());
             store.inTransaction(GroupScope.EVERYTHING, () -> {
-                store.submissions().accept(person, copy, judged.submission(), judged.scope(), judged.at().minusMillis(1));
+                store.submissions()
+                        .accept(
+                                person,
+                                copy,
+                                judged.submission(),
+                                judged.scope(),
+                                judged.at().minusMillis(1));
                 store.submissions().judged(copy, judged.judgement().orElseThrow(), judged.at());
             });
         }

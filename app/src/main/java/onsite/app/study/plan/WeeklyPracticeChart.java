@@ -46,7 +46,8 @@ public record WeeklyPracticeChart(String total, List<Bar> bars) {
                 .toList();
         Map<LocalDate, Goal> goals = goals(practice, days, today);
         int most = days.stream()
-                .mapToInt(day -> Math.max(done(remembered, day), goal(goals, day).minutes()))
+                .mapToInt(
+                        day -> Math.max(done(remembered, day), goal(goals, day).minutes()))
                 .max()
                 .orElse(0);
         int done = days.stream().mapToInt(day -> done(remembered, day)).sum();
@@ -80,7 +81,9 @@ public record WeeklyPracticeChart(String total, List<Bar> bars) {
                         .orElse(settings);
             }
             boolean off = settings.isOff(day);
-            int minutes = !off && isBeforeAnInterview(target.get(), day) ? settings.time().on(day) : 0;
+            int minutes = !off && isBeforeAnInterview(target.get(), day)
+                    ? settings.time().on(day)
+                    : 0;
             goals.put(day, new Goal(minutes, off));
         }
         return goals;

@@ -369,9 +369,11 @@ class NextStepTest {
 
     @Test
     void theProblemTabAndAFailedResultLinkToTheHints() throws Exception {
-        assertThat(select("/problems/two-sum", "#panel-statement a[href=#interview]").text())
+        assertThat(select("/problems/two-sum", "#panel-statement a[href=#interview]")
+                        .text())
                 .isEqualTo("Stuck? See the hints");
-        assertThat(select("/problems/two-sum", "#panel-result .failed a[href=#interview]").text())
+        assertThat(select("/problems/two-sum", "#panel-result .failed a[href=#interview]")
+                        .text())
                 .isEqualTo("See the hints");
     }
 

@@ -105,7 +105,10 @@ class RealWeekTest {
                 .contains("Isomorphic Strings Solved after the editorial, due in 1 day");
         assertThat(candidate.page("/problems?path=hashing").select("#path").text())
                 .contains("Solved with hints, due in 1 day", "Done once, due in 3 days");
-        assertThat(candidate.page("/problems/group-anagrams").select("#problem-facts").text())
+        assertThat(candidate
+                        .page("/problems/group-anagrams")
+                        .select("#problem-facts")
+                        .text())
                 .contains("You'll see this problem again in 3 days.");
         assertThat(candidate.planned(1))
                 .anyMatch(
