@@ -90,7 +90,8 @@ class AssigningTest {
             assertThat(ines.page().locator(".comment-text")).hasText("Indices, <b>not</b> values.");
             click(ines, "Comment on line 2 of solution.py");
             ines.seeNoBarrier("a member's code with a comment");
-            ines.page().keyboard().type("Here?");
+            assertThat(ines.page().getByLabel("Your comment on line 2")).isFocused();
+            ines.page().getByLabel("Your comment on line 2").fill("Here?");
             ines.button("Share the submission and send").click();
             assertThat(ines.page().locator("tr.remark .comment-text")).hasText("Here?");
             click(mara.open("/teaching"), "Read: Two Sum, Ines replied");
@@ -174,7 +175,7 @@ class AssigningTest {
             assertThat(mara.page().locator("#result")).containsText("Accepted");
             assertThat(mara.page().locator("tr.added").first()).isVisible();
             click(mara, "Comment on line 2 of solution.py");
-            mara.page().keyboard().type("That's it.");
+            mara.page().getByLabel("Your comment on line 2").fill("That's it.");
             mara.button("Send").click();
             assertThat(mara.page().locator("tr.remark .comment-text")).hasText("That's it.");
             mara.seeNoBarrier("a member's code with a comment");

@@ -39,7 +39,7 @@ public record ChangeRoomView(
     }
 
     public String commentLink(String file, int line) {
-        return address + "?file=" + URLEncoder.encode(file, StandardCharsets.UTF_8) + "&line=" + line + "#commenting";
+        return address + "?file=" + URLEncoder.encode(file, StandardCharsets.UTF_8) + "&line=" + line + "#comment-text";
     }
 
     /// Says what submitting the review means.

@@ -18,7 +18,7 @@
   @if(room != null)
     <form method="post" action="${room.address()}/withdraw" class="row">
       <input type="hidden" name="number" value="${room.round().number()}"><input type="hidden" name="comment" value="${comment.number()}">
-      <a href="${room.address()}?edit=${comment.number()}#commenting">Edit</a>
+      <a href="${room.address()}?edit=${comment.number()}#comment-text">Edit</a>
       @if(comment.blocks() && !isFixed)<a href="${room.address()}?fix=${comment.number()}">Prove it with a fix</a>@endif
       <button class="link">Delete</button>
     </form>

@@ -48,7 +48,7 @@ public record SharedWorkView(SharedWork work, Member reader, List<Posted> commen
     }
 
     public String commentLink(String file, int line) {
-        return FormParams.address(address(), Map.of("file", file, "line", String.valueOf(line))) + "#commenting";
+        return FormParams.address(address(), Map.of("file", file, "line", String.valueOf(line))) + "#comment-text";
     }
 
     public List<Posted> at(String file, int line) {

@@ -39,11 +39,10 @@ public final class StuckPages implements Routes {
     private final MistakeFinder mistakes;
 
     /// @param open the key of the group whose form is open; empty if nobody is stuck
-    /// @param focus whether the teacher asked for that form
     /// @param complaint may be empty
     /// @param sent the comment that was just sent
     public record Page(
-            AssignmentView view, String open, boolean focus, String text, String complaint, Optional<Sent> sent) {}
+            AssignmentView view, String open, String text, String complaint, Optional<Sent> sent) {}
 
     public record Sent(String id, int people) {}
 
@@ -88,7 +87,7 @@ public final class StuckPages implements Routes {
                 .map(id -> new Sent(id.text(), new Comments(app).recipients(id.text())))
                 .filter(it -> it.people() > 0);
         String first = keys.isEmpty() || sent.isPresent() ? "" : keys.getFirst();
-        var page = new Page(view, asked.orElse(first), asked.isPresent(), text, complaint, sent);
+        var page = new Page(view, asked.orElse(first), text, complaint, sent);
         app.show(context, "group/teaching/assignment", view.assignment().title(), Section.TEACHING, page);
         context.header("Cache-Control", "no-store");
     }

@@ -3,7 +3,7 @@
 @param onsite.app.group.teaching.MistakeGroup group
 !{var view = page.view(); var tests = group.byTest(); var recipients = view.recipients(group);}
 !{String whom = recipients.size() == 1 ? recipients.getFirst().member().name() : recipients.size() == group.members().size() ? "all " + recipients.size() : "the other " + recipients.size();}
-<article class="mistake stack" id="group-${group.key()}">
+<article class="mistake stack">
   <h3>${group.heading()}</h3>
   @for(var same : tests)
   !{var test = same.getFirst().test();}
@@ -21,10 +21,10 @@
       text = page.text(),
       complaint = page.complaint(),
       button = "Send",
-      cancel = page.focus() ? view.address() : "",
+      cancel = "",
       fields = @`@for(var stuck : recipients)<input type="hidden" name="run" value="${stuck.run().id().text()}">@endfor`,
       draft = @`@template.platform.web.form-draft(chrome = chrome, name = "comment." + group.key(), form = "comment", noun = "comment")`)
   @else
-  <p><a class="button small" href="${view.address()}?group=${group.key()}#group-${group.key()}">Write to ${whom}</a></p>
+  <p><a class="button small" href="${view.address()}?group=${group.key()}#comment-text">Write to ${whom}</a></p>
   @endif
 </article>
