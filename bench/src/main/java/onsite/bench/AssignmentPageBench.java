@@ -20,8 +20,8 @@ final class AssignmentPageBench {
     private static final String PAGE = "/teaching/1";
     private static final String PROBLEM = "two-sum";
     private static final int TRIES = 3;
-    private static final int WARM_UP = 400;
-    private static final int SAMPLES = 200;
+    private static final int WARM_UP = 200;
+    private static final int SAMPLES = 100;
 
     private final Cluster cluster;
     private final Path problems;
@@ -36,7 +36,8 @@ final class AssignmentPageBench {
     }
 
     void run(int people) throws IOException, InterruptedException {
-        SimulatedUser teacher = join(cluster.invite("teacher", 1).getFirst(), 0);
+        var teacher = new SimulatedUser(http, cluster.addresses().subList(0, 1), new LoadTestStats());
+        teacher.join(cluster.invite("teacher", 1).getFirst(), 0);
         LocalDate due = LocalDate.now(ZoneId.systemDefault()).plusWeeks(1);
         teacher.post(
                 "/teaching/list",
@@ -52,21 +53,19 @@ final class AssignmentPageBench {
         System.out.println("| stuck members | first view | comparing with known mistakes | page, p50 | p90 |");
         System.out.println("|--:|--:|--:|--:|--:|");
         for (int size : List.of(Math.max(1, people / 10), people)) {
-            for (String invitation : cluster.invite("member", size - members)) {
-                join(invitation, ++members).post("/assignments/consent", "share=yes&code=yes");
-                copyTries(members);
+            while (members < size) {
+                addMember(++members);
             }
             measure(teacher);
         }
     }
 
-    private SimulatedUser join(String invitation, int number) throws IOException, InterruptedException {
-        var user = new SimulatedUser(http, cluster.addresses().subList(0, 1), new LoadTestStats());
-        user.join(invitation, number);
-        return user;
-    }
-
-    private void copyTries(int member) throws IOException {
+    private void addMember(int member) throws IOException {
+        String add = """
+                with person as (insert into people (name, at) values (gen_random_uuid(), 0) returning n),
+                member as (insert into members (person, name, role, at) select n, ?, 'member', 0 from person)
+                insert into consents (person, shares, code, at) select n, 1, 1, 0 from person
+                """;
         String copy = """
                 with added as (
                     insert into submissions (person, id, exercise, language, files, scope, at)
@@ -76,7 +75,10 @@ final class AssignmentPageBench {
                 select added.id, verdict, judgement, at from added, judgements where submission = ?
                 """;
         try (Connection connection = cluster.connect();
-                PreparedStatement statement = connection.prepareStatement(copy)) {
+                PreparedStatement statement = connection.prepareStatement(copy);
+                PreparedStatement adding = connection.prepareStatement(add)) {
+            adding.setString(1, "Student " + member);
+            adding.executeUpdate();
             for (int i = 0; i < TRIES; i++) {
                 String original = judged.get((member + i) % judged.size());
                 statement.setString(1, "Student " + member);
@@ -101,6 +103,7 @@ final class AssignmentPageBench {
             throw new IOException("the page doesn't show " + members + " stuck members");
         }
 
+        analyze();
         List<Double> times = new ArrayList<>();
         for (int i = 0; i < WARM_UP + SAMPLES; i++) {
             times.add(millis(teacher));
@@ -114,6 +117,16 @@ final class AssignmentPageBench {
                 comparing,
                 sorted.get(SAMPLES / 2),
                 sorted.get(SAMPLES * 9 / 10));
+    }
+
+    /// PostgreSQL does this by itself within a minute, and real members take longer than that to get stuck.
+    private void analyze() throws IOException {
+        try (Connection connection = cluster.connect();
+                PreparedStatement statement = connection.prepareStatement("analyze")) {
+            statement.execute();
+        } catch (SQLException e) {
+            throw new IOException(e);
+        }
     }
 
     private static double millis(SimulatedUser teacher) throws IOException, InterruptedException {

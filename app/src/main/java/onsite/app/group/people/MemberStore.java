@@ -18,7 +18,7 @@ import org.jdbi.v3.core.statement.StatementContext;
 /// Stores the accounts of a group. Uncached, so a change applies on every server at once.
 public final class MemberStore {
     private static final String MEMBERS =
-            "select members.*, (select people.name from people where people.n = members.person) as id from members ";
+            "select members.*, id from members join (select n, name as id from people) ids on n = person ";
 
     private final Store store;
 

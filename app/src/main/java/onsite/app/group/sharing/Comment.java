@@ -32,6 +32,11 @@ public record Comment(String author, String authorId, boolean byTeacher, String 
         }
     }
 
+    /// The `ID` in an entry's key.
+    static String id(String key) {
+        return key.substring(key.indexOf('/') + 1);
+    }
+
     public static Comment by(Member author, String file, int line, String text) {
         return new Comment(author.name(), author.id(), author.role().includes(Role.TEACHER), file, line, text);
     }

@@ -65,10 +65,9 @@ public record Comments(AppContext app) {
         return found;
     }
 
-    Optional<Comment> latestByTeacher(PersonId owner, String work) {
+    Optional<JournalEntry<Comment>> latestByTeacher(PersonId owner, String work) {
         return on(owner, work).reversed().stream()
-                .map(JournalEntry::body)
-                .filter(Comment::byTeacher)
+                .filter(entry -> entry.body().byTeacher())
                 .findFirst();
     }
 

@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
+import onsite.app.platform.store.JournalEntry;
 import onsite.app.platform.store.PersonId;
 import onsite.app.platform.web.Member;
 
@@ -36,16 +37,17 @@ public record Inbox(AppContext app) {
     }
 
     private Optional<Item> forMember(UserContext user, ThreadStore.WorkThread thread) {
-        Optional<Comment> comment = new Comments(app).latestByTeacher(user.person(), thread.work());
+        Optional<JournalEntry<Comment>> comment = new Comments(app).latestByTeacher(user.person(), thread.work());
         if (comment.isEmpty() && !thread.shared()) {
             return Optional.empty();
         }
-        String note = comment.map(it -> it.author() + " commented").orElse("No comment yet");
+        String note = comment.map(it -> it.body().author() + " commented").orElse("No comment yet");
+        String fragment = comment.map(it -> "#comment-" + Comment.id(it.id())).orElse("");
         return title(user, thread.work())
                 .map(title -> new Item(
                         title,
                         thread.shared() ? note + ". You're sharing it" : note,
-                        SharedWorkPages.ownAddress(thread.work()),
+                        SharedWorkPages.ownAddress(thread.work()) + fragment,
                         thread.unreadByMember() && comment.isPresent()));
     }
 

@@ -69,7 +69,9 @@ public record SharedWorkLoader(AppContext app, List<Feature> features, SubjectSo
                 previous(tries, stored).flatMap(user.journal().history()::find);
         List<String> facts = new ArrayList<>(
                 List.of(code.language().label(), app.formatted(stored.at()).words()));
-        previous.ifPresent(_ -> facts.add("Changes since the previous try are marked"));
+        previous.map(before -> before.submission().files().equals(code.files()))
+                .ifPresent(isSame -> facts.add(
+                        isSame ? "Same code as the previous try" : "Changes since the previous try are marked"));
         return new SharedWork(
                 owner,
                 stored.id().text(),

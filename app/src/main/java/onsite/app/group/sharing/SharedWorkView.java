@@ -20,7 +20,7 @@ public record SharedWorkView(SharedWork work, Member reader, List<Posted> commen
     /// @param entry its id in the member's journal
     public record Posted(String entry, Comment comment, FormattedTime at) {
         public String id() {
-            return entry.substring(entry.indexOf('/') + 1);
+            return Comment.id(entry);
         }
     }
 

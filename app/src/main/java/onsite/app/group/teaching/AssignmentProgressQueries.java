@@ -1,5 +1,7 @@
 package onsite.app.group.teaching;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -45,6 +47,10 @@ public final class AssignmentProgressQueries {
 
     private static final String JUDGED =
             " from submissions s join judgements j on j.submission = s.id where s." + NOT_IMPORTED;
+
+    /// An explained judgement never changes, and parsing hundreds of them would take most of a page's time.
+    private static final Cache<SubmissionId, Optional<FailedTest>> EXPLAINED =
+            Caffeine.newBuilder().maximumSize(2_000).executor(Runnable::run).build();
 
     private final Store store;
     private final String whose;
@@ -119,9 +125,9 @@ public final class AssignmentProgressQueries {
 
     /// The runs on exercises that the person hasn't solved yet, oldest first.
     public List<Run> unsolved(Set<ExerciseId> exercises, Instant since) {
-        String isUnsolved = "not exists (select 1" + JUDGED
-                + "s.person = r.person and s.exercise = r.exercise and s.scope = 'all'" + notUndone("s")
-                + " and j.verdict = 'AC')";
+        // PostgreSQL runs "not in" once, but may run "not exists" for each row.
+        String isUnsolved = "(r.person, r.exercise) not in (select s.person, s.exercise" + JUDGED + "s.person " + whose
+                + " and s.exercise in (<exercises>) and s.scope = 'all'" + notUndone("s") + " and j.verdict = 'AC')";
         return runs(exercises, since, isUnsolved);
     }
 
@@ -158,20 +164,29 @@ public final class AssignmentProgressQueries {
 
     /// The first test that each of these runs failed. Only for coding problems, because in other
     /// exercises people write tests of their own.
+    ///
+    /// @param runs that this object has returned, so their owners consent
     public Map<SubmissionId, FailedTest> failedTests(Collection<SubmissionId> runs) {
-        Map<SubmissionId, FailedTest> tests = new HashMap<>();
-        if (!runs.isEmpty()) {
-            list(
-                            "select s.id, j.judgement"
-                                    + JUDGED
-                                    + "s.person "
-                                    + whose
-                                    + " and s.id in (<runs>) and s.scope <> 'custom'"
-                                    + " and s.exercise like 'problem:%'",
-                            query -> query.bindList("runs", runs),
-                            row -> Map.entry(new SubmissionId(row.getString(1)), failedTest(row.getString(2))))
-                    .forEach(row -> row.getValue().ifPresent(test -> tests.put(row.getKey(), test)));
+        Map<SubmissionId, Optional<FailedTest>> known = new HashMap<>(EXPLAINED.getAllPresent(runs));
+        List<SubmissionId> unknown =
+                runs.stream().filter(id -> !known.containsKey(id)).toList();
+        if (!unknown.isEmpty()) {
+            record Read(SubmissionId id, Optional<FailedTest> test, boolean isExplained) {}
+            List<Read> rows = list(
+                    "select s.id, j.judgement, j.explained" + JUDGED + "s.person " + whose
+                            + " and s.id in (<runs>) and s.scope <> 'custom' and s.exercise like 'problem:%'",
+                    query -> query.bindList("runs", unknown),
+                    row -> new Read(
+                            new SubmissionId(row.getString(1)), failedTest(row.getString(2)), row.getInt(3) == 1));
+            for (Read row : rows) {
+                known.put(row.id(), row.test());
+                if (row.isExplained()) {
+                    EXPLAINED.put(row.id(), row.test());
+                }
+            }
         }
+        Map<SubmissionId, FailedTest> tests = new HashMap<>();
+        known.forEach((id, test) -> test.ifPresent(failed -> tests.put(id, failed)));
         return tests;
     }
 

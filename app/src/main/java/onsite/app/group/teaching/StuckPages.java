@@ -41,8 +41,7 @@ public final class StuckPages implements Routes {
     /// @param open the key of the group whose form is open; empty if nobody is stuck
     /// @param complaint may be empty
     /// @param sent the comment that was just sent
-    public record Page(
-            AssignmentView view, String open, String text, String complaint, Optional<Sent> sent) {}
+    public record Page(AssignmentView view, String open, String text, String complaint, Optional<Sent> sent) {}
 
     public record Sent(String id, int people) {}
 

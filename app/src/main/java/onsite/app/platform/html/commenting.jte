@@ -7,7 +7,7 @@
 @param String cancel
 @param gg.jte.Content fields
 @param gg.jte.Content draft
-<div class="line-comment">
+<div class="line-comment" id="commenting">
   <form method="post" action="${action}#comment-text" id="comment" autocomplete="off" class="stack">
     <label for="comment-text">${label}</label>
     <textarea id="comment-text" name="text" rows="3" required>${text}</textarea>

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import onsite.app.ApiClient;
 import onsite.app.TestGroup;
 import onsite.app.group.people.ClassroomStore;
@@ -53,7 +54,10 @@ abstract class TeachingFixture {
     static AssignmentStore assignments;
     static ApiClient teacher;
 
-    private final Random random = new Random(1);
+    private static final AtomicLong SEEDS = new AtomicLong();
+
+    /// No id comes twice, as in real life.
+    private final Random random = new Random(SEEDS.incrementAndGet());
     private int seconds;
 
     @BeforeAll
