@@ -8,6 +8,7 @@ import java.util.Optional;
 import onsite.app.group.people.MemberStore;
 import onsite.app.group.sharing.SharedWorkView.CommentForm;
 import onsite.app.platform.context.AppContext;
+import onsite.app.platform.context.UserContext;
 import onsite.app.platform.store.PersonId;
 import onsite.app.platform.store.SubmissionId;
 import onsite.app.platform.text.Refusals;
@@ -143,7 +144,9 @@ public record SharedWorkPages(AppContext app, SharedWorkLoader loader) implement
     /// Works even while a mock round hides the page.
     private void withdraw(Context context) {
         String work = context.pathParam("id");
-        if (!new ThreadStore(app.store()).unshare(reader(context).person(), work)) {
+        UserContext user = app.user(context);
+        boolean hadThread = new ThreadStore(app.store()).unshare(user.person(), work);
+        if (!hadThread && SharedWorkLoader.submission(user, work).isEmpty()) {
             throw Refusals.notFound("Not shared", "You haven't shared this.");
         }
         context.redirect(ownAddress(work), HttpStatus.SEE_OTHER);

@@ -167,7 +167,7 @@ final class Belongings {
         var judged = owner.post("/api/v1/submissions", ApiClient.body("two-sum", "python", source));
         String id = ApiClient.json(judged).path("id").asText();
         own(id, List.of("/submissions/{id}", "/api/v1/submissions/{id}", "/shared/{id}"));
-        things.add(new Thing("/teaching/work/{member}/{id}", "/teaching/work/" + member.id() + "/" + id, ""));
+        own("/teaching/work/{member}/{id}", "/teaching/work/" + member.id() + "/" + id);
         common("/teaching/comments/{id}", "none");
         Judgement mistake = group.store()
                 .submissions()

@@ -77,6 +77,7 @@ class PermissionsTest {
             new Row(
                     "Use the interviewer's controls from the candidate's seat",
                     "POST /together/\\{id}/(begin|pause|resume|stage|show|grade)"),
+            new Row("Open work that you haven't shared, at its address for teachers", "\\w+ /teaching/work/.*"),
             new Row("Manage classes, assign work, and see what members agreed to share", "\\w+ /teaching.*"),
             new Row("See the members' names, and invite members", "\\w+ /people(/invitations.*)?"),
             new Row("Change roles and emails, make reset links, and remove members", "\\w+ /people/\\{id}.*"),
