@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import onsite.exercise.Bound;
 import onsite.exercise.Complexity;
@@ -20,12 +21,14 @@ import onsite.judge.tests.BrokenPackageException;
 import onsite.judge.tests.CpuLimitCalibrator;
 import onsite.judge.tests.TestCase;
 import onsite.runner.run.FunctionSubmissionRunner;
+import onsite.runner.run.ResumableRunner;
 import onsite.runner.run.RunLog;
 
 /// Finds the follow-up that an interviewer would ask about accepted code: an input beyond the problem's standard
 /// version that breaks it, or else a ban that it violates, or else a better time complexity.
 ///
-/// Follow-up tests run in a separate process, so failing one can't change the verdict. The first failure ends that run.
+/// Follow-up tests run once the verdict is known, so failing one can't change it. They continue in the verdict's process.
+/// That counts only if the code passes them all easily; otherwise they run in a fresh one, until the first failure.
 record FollowUpQuestionFinder(
         FunctionSubmissionRunner runner,
         UnoptimizedJavaRunner quickRuns,
@@ -38,6 +41,9 @@ record FollowUpQuestionFinder(
 
     /// Divides the CPU limit. A shorter time is too noisy to extrapolate.
     private static final int LIMIT_PART = 5;
+
+    /// Divides the CPU limit. Beyond that, a warm process might pass where a fresh one wouldn't.
+    private static final int RESUMED_LIMIT_PART = 3;
 
     /// How far an extrapolated time has to exceed the limit.
     private static final double MARGIN = 2;
@@ -69,8 +75,9 @@ record FollowUpQuestionFinder(
     }
 
     /// @param known an accepted run on the standard tests
+    /// @param process may still have that run's process
     /// @param tests the follow-up tests
-    Asked ask(JudgedRun known, List<TestCase> tests, Duration cpuLimit)
+    Asked ask(JudgedRun known, ResumableRunner process, List<TestCase> tests, Duration cpuLimit)
             throws IOException, InterruptedException, BrokenPackageException {
         if (tests.isEmpty()) {
             return new Asked(known, Optional.empty(), Optional.empty(), banEnforcer.followUp(known));
@@ -79,7 +86,8 @@ record FollowUpQuestionFinder(
                 .sorted(Comparator.comparing((TestCase test) -> test.kind() == TestCase.Kind.EXTREME)
                         .thenComparing(TestCase::isSized))
                 .toList();
-        Tried tried = tryOn(known, smallFirst, cpuLimit);
+        Optional<JudgedRun> resumed = resume(known, process, smallFirst, cpuLimit);
+        Tried tried = resumed.isPresent() ? checkGrowth(resumed.get()) : tryOn(known, smallFirst, cpuLimit);
         if (tried.verdict() != Verdict.ACCEPTED) {
             if (mayReject(known) && breaksBan(known, tried.run())) {
                 return Asked.nothing(known);
@@ -130,8 +138,41 @@ record FollowUpQuestionFinder(
                 run = run(known, tests, measured);
             }
         }
-        ComplexityClass ours = known.problem().complexity().time();
+        return checkGrowth(run);
+    }
+
+    private Tried checkGrowth(JudgedRun run) throws IOException, InterruptedException, BrokenPackageException {
+        ComplexityClass ours = run.problem().complexity().time();
         return new Tried(run, new QuadraticTimeCheck(explainer).reject(run, ours));
+    }
+
+    /// Empty unless the verdict's process passes every test with time to spare.
+    private Optional<JudgedRun> resume(
+            JudgedRun known, ResumableRunner process, List<TestCase> tests, Duration cpuLimit)
+            throws IOException, InterruptedException, BrokenPackageException {
+        Problem problem = known.problem();
+        Duration easily = cpuLimit.dividedBy(RESUMED_LIMIT_PART);
+        long microsMax = easily.toNanos() / 1_000;
+        var conclusion = new VerdictBuilder(problem, known.submission().language(), checker, cpuLimit);
+        Optional<RunLog> log = process.resume(
+                known.log(),
+                easily.plus(GRACE),
+                tests.stream().map(TestCase::input).toList(),
+                (i, outcome) -> outcome.cpuMicros() < microsMax && !conclusion.isFailure(tests.get(i), outcome));
+        if (log.isEmpty() || log.get().ending() != RunLog.Ending.COMPLETE) {
+            return Optional.empty();
+        }
+
+        conclusion.take(tests, log.get());
+        List<RunLog.Outcome> outcomes = log.get().outcomes();
+        boolean isInDoubt = conclusion.verdict() != Verdict.ACCEPTED
+                || outcomes.getLast().cpuMicros() >= microsMax
+                || IntStream.range(0, tests.size()).anyMatch(i -> isHopeless(problem, tests, i, outcomes.get(i), cpuLimit));
+        if (isInDoubt) {
+            return Optional.empty();
+        }
+        return Optional.of(new JudgedRun(
+                problem, known.submission(), known.program(), tests, log.get(), conclusion, known.repetition()));
     }
 
     /// Runs the large tests that a small failure kept from running. Otherwise, brute force that also forgets the empty
@@ -158,7 +199,7 @@ record FollowUpQuestionFinder(
                 !conclusion.isFailure(tests.get(i), outcome) && !isHopeless(problem, tests, i, outcome, cpuLimit);
         var run = new UnoptimizedJavaRunner.Run(
                 problem, known.submission(), known.program(), known.repetition().limits(), cpuLimit.plus(GRACE), tests);
-        Optional<RunLog> quick = quickRuns.withoutOptimizer(run, listener);
+        Optional<RunLog> quick = quickRuns.withoutOptimizer(runner, run, listener);
         RunLog log = quick.isPresent()
                 ? quick.get()
                 : runner.run(

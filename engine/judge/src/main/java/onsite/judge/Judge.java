@@ -116,7 +116,7 @@ public final class Judge implements AutoCloseable {
                 limits,
                 reference,
                 explainer,
-                new UnoptimizedJavaRunner(runner, limits),
+                new UnoptimizedJavaRunner(limits),
                 compilations,
                 programRunner::sandbox);
         this.components =

@@ -32,7 +32,9 @@ import onsite.runner.language.Compilation;
 import onsite.runner.language.LanguageSupport;
 import onsite.runner.language.Program;
 import onsite.runner.run.FunctionSubmissionRunner;
+import onsite.runner.run.ResumableRunner;
 import onsite.runner.run.RunLog;
+import onsite.runner.run.TestRunner;
 import onsite.runner.sandbox.BrokenToolchainException;
 
 /// The judging pipeline for one submission: compile, run, check, and decide the verdict.
@@ -194,20 +196,33 @@ final class JudgingPipeline {
 
     private Judgement run(Task task, Program program, List<TestCase> given, Duration compiled, long began)
             throws IOException, InterruptedException, BrokenPackageException {
+        try (var process = new ResumableRunner(runner)) {
+            return run(task, program, process, given, compiled, began);
+        }
+    }
+
+    /// @param process runs the tests, and then waits for the follow-up tests
+    private Judgement run(
+            Task task, Program program, ResumableRunner process, List<TestCase> given, Duration compiled, long began)
+            throws IOException, InterruptedException, BrokenPackageException {
         Submission submission = task.submission();
-        VerdictExplainer.JudgedRun judged = firstRun(task, program, given);
+        boolean all = task.scope() instanceof TestScope.All && !task.problem().hasOnlyExamples();
+        boolean hasFollowUps = all && tests.mayHaveFollowUps(task.problem());
+        VerdictExplainer.JudgedRun judged = firstRun(task, program, given, hasFollowUps ? process : runner);
+        if (judged.conclusion().verdict() != Verdict.ACCEPTED) {
+            process.close();
+        }
         List<TestCase> cases = judged.cases();
         if (!task.limitIsGiven() && isTooSlow(judged)) {
             task.progress().remeasuring();
             Duration measured = cpuLimits.of(task.problem(), submission.language());
             if (measured.compareTo(task.cpuLimit()) > 0) { // it wasn't measured before
-                judged = judged(task.again(measured), program, cases);
+                judged = judged(task.again(measured), program, cases, runner);
             }
         }
         Optional<MeasuredComplexity> complexity = Optional.empty();
-        boolean all = task.scope() instanceof TestScope.All && !task.problem().hasOnlyExamples();
         if (all && !task.limitIsGiven()) {
-            TimeoutRecheck.Seen seen = timeoutRecheck.at(judged, limit -> judged(task.again(limit), program, cases));
+            TimeoutRecheck.Seen seen = timeoutRecheck.at(judged, limit -> judged(task.again(limit), program, cases, runner));
             judged = seen.judged();
             ComplexityClass allowed = task.problem().complexity().acceptedTime();
             complexity = seen.growth().isPresent() ? seen.growth() : quadraticTime.reject(judged, allowed);
@@ -221,8 +236,9 @@ final class JudgingPipeline {
         }
         FollowUpQuestionFinder.Asked asked = FollowUpQuestionFinder.Asked.nothing(judged);
         if (all && conclusion.verdict() == Verdict.ACCEPTED) {
-            asked = askFollowUps(task, judged, asWritten);
+            asked = askFollowUps(task, judged, process, asWritten);
         }
+        process.close();
         RunLog log = asked.passed().log();
         var timings = new Judgement.Timings(compiled, log.elapsed(), Duration.ofNanos(System.nanoTime() - began));
         if (all) {
@@ -242,7 +258,7 @@ final class JudgingPipeline {
     ///
     /// @param asWritten the code without any repairs, if it got some
     private FollowUpQuestionFinder.Asked askFollowUps(
-            Task task, VerdictExplainer.JudgedRun accepted, Optional<Compilation<Program>> asWritten)
+            Task task, VerdictExplainer.JudgedRun accepted, ResumableRunner process, Optional<Compilation<Program>> asWritten)
             throws IOException, InterruptedException, BrokenPackageException {
         if (isShownEarly(task, accepted)) {
             task.progress().accepted(accepted.cases().size());
@@ -251,9 +267,9 @@ final class JudgingPipeline {
         List<TestCase> beyond = tests.of(task.problem(), task.submission().language()).stream()
                 .filter(test -> !test.countsForVerdict())
                 .toList();
-        FollowUpQuestionFinder.Asked asked = followUps.ask(accepted, beyond, task.cpuLimit());
+        FollowUpQuestionFinder.Asked asked = followUps.ask(accepted, process, beyond, task.cpuLimit());
         if (asked.broken().isPresent() && asWritten.orElse(null) instanceof Compilation.Done(Program original)) {
-            return followUps.ask(continuedBy(original, accepted), beyond, task.cpuLimit());
+            return followUps.ask(continuedBy(original, accepted), process, beyond, task.cpuLimit());
         }
         return asked;
     }
@@ -287,10 +303,10 @@ final class JudgingPipeline {
 
     /// Runs the tests, and retries with fewer small ones if the whole run times out. Some correct solutions have a
     /// large fixed cost per call, such as scanning a table of all possible values.
-    private VerdictExplainer.JudgedRun firstRun(Task task, Program program, List<TestCase> cases)
+    private VerdictExplainer.JudgedRun firstRun(Task task, Program program, List<TestCase> cases, TestRunner fresh)
             throws IOException, InterruptedException, BrokenPackageException {
         task.progress().running(cases.size());
-        VerdictExplainer.JudgedRun judged = judged(task, program, cases);
+        VerdictExplainer.JudgedRun judged = judged(task, program, cases, fresh);
         if (!judged.log().wasBusyTooLong() || judged.conclusion().verdict() != Verdict.TIME_LIMIT_EXCEEDED) {
             return judged;
         }
@@ -304,7 +320,7 @@ final class JudgingPipeline {
             return judged;
         }
         task.progress().running(fewer.size());
-        return judged(task, program, fewer);
+        return judged(task, program, fewer, fresh);
     }
 
     /// Announces the verdict, then explains it and its follow-up.
@@ -345,7 +361,7 @@ final class JudgingPipeline {
     }
 
     /// Runs the tests and reaches a verdict.
-    private VerdictExplainer.JudgedRun judged(Task task, Program program, List<TestCase> cases)
+    private VerdictExplainer.JudgedRun judged(Task task, Program program, List<TestCase> cases, TestRunner fresh)
             throws IOException, InterruptedException, BrokenPackageException {
         Problem problem = task.problem();
         Language language = task.submission().language();
@@ -353,10 +369,10 @@ final class JudgingPipeline {
         Duration killedAt = killedAt(task.cpuLimit());
         var run = new UnoptimizedJavaRunner.Run(problem, task.submission(), program, limits, killedAt, cases);
         Optional<RunLog> quick =
-                task.limitIsGiven() ? Optional.empty() : quickRuns.withoutOptimizer(run, listener(task, cases));
+                task.limitIsGiven() ? Optional.empty() : quickRuns.withoutOptimizer(fresh, run, listener(task, cases));
         RunLog log = quick.isPresent()
                 ? quick.get()
-                : runner.run(
+                : fresh.run(
                         program,
                         limits,
                         killedAt,
@@ -364,7 +380,7 @@ final class JudgingPipeline {
                         listener(task, cases));
         if (log.ending() == RunLog.Ending.WALL && task.progress().stopsAtFirstFailure()) {
             // Checking answers during the run may have used up its time.
-            return judged(task.again(task.cpuLimit()), program, cases);
+            return judged(task.again(task.cpuLimit()), program, cases, fresh);
         }
         VerdictBuilder conclusion = conclusion(task);
         conclusion.take(cases, log);

@@ -13,10 +13,11 @@ import onsite.runner.java.JavaProgram;
 import onsite.runner.language.Program;
 import onsite.runner.run.FunctionSubmissionRunner;
 import onsite.runner.run.RunLog;
+import onsite.runner.run.TestRunner;
 
 /// Runs Java without the optimizing JIT compiler, which uses more CPU time than most submissions. The result counts
 /// only if a normal run would reach the same verdict; otherwise the caller reruns the tests.
-record UnoptimizedJavaRunner(FunctionSubmissionRunner runner, CpuLimitCalibrator cpuLimits) {
+record UnoptimizedJavaRunner(CpuLimitCalibrator cpuLimits) {
     /// Divides the lowest CPU limit, to give half of the threshold in [QuadraticTimeCheck].
     private static final int LIMIT_PART = 20;
 
@@ -36,7 +37,7 @@ record UnoptimizedJavaRunner(FunctionSubmissionRunner runner, CpuLimitCalibrator
             List<TestCase> cases) {}
 
     /// @return empty if the quick run doesn't apply, or its result doesn't count
-    Optional<RunLog> withoutOptimizer(Run run, FunctionSubmissionRunner.Listener listener)
+    Optional<RunLog> withoutOptimizer(TestRunner runner, Run run, FunctionSubmissionRunner.Listener listener)
             throws IOException, InterruptedException {
         if (!(run.program() instanceof JavaProgram java) || referenceMicros(run) > LIGHT_MICROS_MAX) {
             return Optional.empty();

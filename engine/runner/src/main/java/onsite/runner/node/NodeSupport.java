@@ -65,6 +65,10 @@ final class NodeSupport implements Installation {
     private final Lazy<Path> harness = new Lazy<>(this::installHarness);
     private final PrestartedProcessPool pool;
 
+    /// Whether the next process loads Sucrase while it waits. That takes a third of its start, and JavaScript rarely
+    /// needs it, so this follows the latest submission.
+    private volatile boolean expectsTypeScript = true;
+
     /// @param program the real one: `node` on the PATH may be a version manager's shim
     private record Node(String version, Path program) {
         int major() {
@@ -150,6 +154,7 @@ final class NodeSupport implements Installation {
             return Compilation.Rejected.because(file, "put all your " + language.label() + " into one file");
         }
         String text = submission.files().firstEntry().getValue();
+        expectsTypeScript = language == Language.TYPESCRIPT;
         String bare = JavaScriptSyntax.blank(text);
         var source = JsonNodeFactory.instance
                 .objectNode()
@@ -211,6 +216,7 @@ final class NodeSupport implements Installation {
         command.add(folder.resolve("harness.cjs").toString());
         command.add(folder.resolve(LIBRARIES_FILE).toString());
         command.add(Long.toString(limits.memoryBytes() >> 20));
+        command.add(expectsTypeScript ? "typescript" : "javascript");
         return host.sandbox()
                 .start(new SandboxSpec(
                         command,

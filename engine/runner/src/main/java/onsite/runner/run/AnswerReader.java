@@ -18,7 +18,9 @@ final class AnswerReader {
 
     private final String prefix;
     private final LimitWatchdog watch;
-    private final FunctionSubmissionRunner.Listener listener;
+    private FunctionSubmissionRunner.Listener listener = (_, _) -> true;
+    /// The index of the listener's first test.
+    private int firstHeard;
     private final List<Decoder> expected = new ArrayList<>();
     private boolean hurries;
     private final AnswerLineReader lines;
@@ -34,11 +36,9 @@ final class AnswerReader {
             String nonce,
             LimitWatchdog watch,
             InputStream output,
-            long bytesMax,
-            FunctionSubmissionRunner.Listener listener) {
+            long bytesMax) {
         this.prefix = nonce + " ";
         this.watch = watch;
-        this.listener = listener;
         this.lines = new AnswerLineReader(output, bytesMax, watch::heard);
     }
 
@@ -59,6 +59,13 @@ final class AnswerReader {
     void expect(Signature signature, List<String> inputs) {
         var decoder = new AnswerDecoder(signature);
         inputs.forEach(input -> expected.add(payload -> decoder.decode(input, payload)));
+    }
+
+    /// Like [#expect(Signature, List)], and hands their outcomes to a listener.
+    void expect(Signature signature, List<String> inputs, FunctionSubmissionRunner.Listener next) {
+        firstHeard = expected.size();
+        listener = next;
+        expect(signature, inputs);
     }
 
     /// Registers one more expected memory measurement.
@@ -177,7 +184,7 @@ final class AnswerReader {
         if (hurries && outcome instanceof RunLog.Threw) {
             watch.failed();
         }
-        if (listener.goesOn(outcomes.size() - 1, outcome)) {
+        if (listener.goesOn(outcomes.size() - 1 - firstHeard, outcome)) {
             return false;
         }
         watch.end(RunLog.Ending.FAILED);

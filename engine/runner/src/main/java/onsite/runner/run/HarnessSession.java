@@ -44,10 +44,10 @@ public final class HarnessSession implements AutoCloseable {
         this.encoder = encoder;
         process = program.start(limits);
         watch = new LimitWatchdog(process, cpuPerTest, limits.wall(), memoryBytes);
-        printed = new OutputSplitter(nonce, 0, PRINTED_BYTES_MAX, () -> watch.end(RunLog.Ending.OUTPUT));
+        printed = new OutputSplitter(nonce, PRINTED_BYTES_MAX, () -> watch.end(RunLog.Ending.OUTPUT));
         watching = Thread.ofPlatform().daemon().name("watch").start(watch::keep);
         printing = Thread.ofPlatform().daemon().name("prints").start(() -> printed.read(process.errors()));
-        answers = new AnswerReader(nonce, watch, process.output(), ANSWER_BYTES_MAX, (test, outcome) -> true);
+        answers = new AnswerReader(nonce, watch, process.output(), ANSWER_BYTES_MAX);
         questions = new BufferedOutputStream(process.input(), 1 << 16);
         write(List.of(), program.header(nonce));
     }

@@ -7,6 +7,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// Splits a submission's output by test, using the markers that the harness writes. A test that prints nothing may have
 /// no marker.
@@ -19,7 +20,7 @@ final class OutputSplitter {
     private static final int INDEX_DIGITS_MAX = 10;
 
     private final byte[] mark;
-    private final int marksMax;
+    private volatile int marksMax;
     private final long bytesMax;
     private final Runnable tooMuch;
     private final List<String> parts = new ArrayList<>();
@@ -27,13 +28,16 @@ final class OutputSplitter {
     private long bytes;
     private long kept;
 
-    /// @param marksMax the number of tests; other markers are forged, and are treated as output
     /// @param tooMuch called once when more than `bytesMax` bytes were printed
-    OutputSplitter(String nonce, int marksMax, long bytesMax, Runnable tooMuch) {
+    OutputSplitter(String nonce, long bytesMax, Runnable tooMuch) {
         this.mark = (nonce + " ").getBytes(StandardCharsets.US_ASCII);
-        this.marksMax = marksMax;
         this.bytesMax = bytesMax;
         this.tooMuch = tooMuch;
+    }
+
+    /// @param tests how many there are in all; other markers are forged, and are treated as output
+    void expectMarks(int tests) {
+        marksMax = tests;
     }
 
     void read(InputStream stream) {
@@ -51,7 +55,6 @@ final class OutputSplitter {
         } catch (IOException e) {
             // the process was killed during the read; keep what arrived
         }
-        endPart();
     }
 
     /// Reads the rest of a marker.
@@ -98,12 +101,17 @@ final class OutputSplitter {
     }
 
     private synchronized void endPart() {
-        String text = part.toString(StandardCharsets.UTF_8);
-        parts.add(part.size() == KEPT_PER_TEST ? text + "…" : text);
+        parts.add(text());
         part = new ByteArrayOutputStream();
     }
 
+    private String text() {
+        String text = part.toString(StandardCharsets.UTF_8);
+        return part.size() == KEPT_PER_TEST ? text + "…" : text;
+    }
+
+    /// What has been read so far.
     synchronized List<String> parts() {
-        return List.copyOf(parts);
+        return Stream.concat(parts.stream(), Stream.of(text())).toList();
     }
 }

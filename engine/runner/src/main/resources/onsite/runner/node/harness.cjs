@@ -88,6 +88,16 @@ function redirectPrints() {
   globalThis.console = new Console({ stdout: stream, ignoreErrors: false });
 }
 
+/** Gives the submission an empty standard input. It would wait for the real one, which stays open between tests. */
+function hideRequests() {
+  const { readFileSync } = fs;
+  /** @type {(file: any, ...rest: any[]) => any} */
+  const readFile = (file, ...rest) => readFileSync(file === 0 ? "/dev/null" : file, ...rest);
+  /** @type {(file: number, ...rest: any[]) => number} */
+  const read = (file, ...rest) => (file === 0 ? 0 : readSync(file, ...rest));
+  Object.assign(fs, { readFileSync: readFile, readSync: read });
+}
+
 /** Describes anything that was thrown as JSON, with the submission's line. @param {any} error @param {string} file */
 function described(error, file) {
   try {
@@ -105,14 +115,16 @@ function described(error, file) {
   }
 }
 
-/** @param {string} librariesFile */
-function serve(librariesFile) {
+/** @param {{librariesFile: string, expected: string}} settings `expected` is the language to prepare for */
+function serve({ librariesFile, expected }) {
   const { prepare } = require("./call.cjs");
   const { CompileError, Loader } = require("./loader.cjs");
   const { Misfit, findEntry } = require("./entry.cjs");
   const { WrongShape, readSignature } = require("./wire.cjs");
-  const loader = new Loader(JSON.parse(fs.readFileSync(librariesFile, "utf8")));
+  const loader = new Loader(librariesFile);
+  if (expected === "typescript") loader.warmUp();
   redirectPrints();
+  hideRequests();
   write(ANSWERS, "ready\n");
 
   const requests = new Requests();
@@ -180,10 +192,10 @@ function serve(librariesFile) {
 
 // Only a worker can get a large stack on every system. Node's own ends at about 11,000 calls.
 if (isMainThread) {
-  const [, script, librariesFile, heapMebibytes] = process.argv;
+  const [, script, librariesFile, heapMebibytes, expected] = process.argv;
   const resourceLimits = { stackSizeMb: STACK_MEBIBYTES, maxOldGenerationSizeMb: Number(heapMebibytes) };
   // Without `stdout` and `stderr`, Node makes both pipes non-blocking, and long answers break off.
-  new Worker(script, { workerData: librariesFile, resourceLimits, stdout: true, stderr: true })
+  new Worker(script, { workerData: { librariesFile, expected }, resourceLimits, stdout: true, stderr: true })
     .on("error", (/** @type {any} */ error) => write(PRINTS, `FATAL ERROR: ${error?.message}\n`))
     .on("exit", (/** @type {number} */ status) => process.reallyExit(status));
 } else {

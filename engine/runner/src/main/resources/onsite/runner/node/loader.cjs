@@ -1,4 +1,5 @@
 // Compiles and runs a submission's file, with the names and libraries that LeetCode provides.
+const { readFileSync } = require("node:fs");
 const { isBuiltin } = require("node:module");
 const { posix } = require("node:path");
 const vm = require("node:vm");
@@ -63,12 +64,30 @@ class Loader {
   /** Node's own globals. Reading some of them loads a library. */
   builtIn = new Set(Object.getOwnPropertyNames(globalThis));
 
-  /** @param {Record<string, string>} libraries sources by path, such as `lodash/lodash.min.js` */
-  constructor(libraries) {
-    this.libraries = libraries;
-    this.typeScript = new TypeScript((name) => this.library(name));
-    const warmUp = "export class A<T> { b: T[] = []; c(d: number): void { for (let e = 0; e < d; e++) f(e); } }";
-    this.typeScript.toJavaScript({ text: warmUp, bare: warmUp });
+  /** Sources by path, such as `lodash/lodash.min.js`. @type {Record<string, string> | undefined} */
+  #libraries;
+
+  /** @type {TypeScript | undefined} */
+  #typeScript;
+
+  /** @param {string} librariesFile read when a library is first needed */
+  constructor(librariesFile) {
+    this.librariesFile = librariesFile;
+  }
+
+  /** @returns {Record<string, string>} */
+  get libraries() {
+    return (this.#libraries ??= JSON.parse(readFileSync(this.librariesFile, "utf8")));
+  }
+
+  get typeScript() {
+    return (this.#typeScript ??= new TypeScript((name) => this.library(name)));
+  }
+
+  /** Loads and runs Sucrase, so that a submission needn't wait for that. */
+  warmUp() {
+    const code = "export class A<T> { b: T[] = []; c(d: number): void { for (let e = 0; e < d; e++) f(e); } }";
+    this.typeScript.toJavaScript({ text: code, bare: code });
   }
 
   /** Sucrase's packages for source maps and debugging aren't there, and are never called. @param {string} name */
