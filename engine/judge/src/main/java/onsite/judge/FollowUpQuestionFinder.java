@@ -27,8 +27,9 @@ import onsite.runner.run.RunLog;
 /// Finds the follow-up that an interviewer would ask about accepted code: an input beyond the problem's standard
 /// version that breaks it, or else a ban that it violates, or else a better time complexity.
 ///
-/// Follow-up tests run once the verdict is known, so failing one can't change it. They continue in the verdict's process.
-/// That counts only if the code passes them all easily; otherwise they run in a fresh one, until the first failure.
+/// Follow-up tests run once the verdict is known, so failing one can't change it. They continue in the verdict's
+/// process. That counts only if the code passes them all easily; otherwise they run in a fresh one, until the first
+/// failure.
 record FollowUpQuestionFinder(
         FunctionSubmissionRunner runner,
         UnoptimizedJavaRunner quickRuns,
@@ -167,7 +168,8 @@ record FollowUpQuestionFinder(
         List<RunLog.Outcome> outcomes = log.get().outcomes();
         boolean isInDoubt = conclusion.verdict() != Verdict.ACCEPTED
                 || outcomes.getLast().cpuMicros() >= microsMax
-                || IntStream.range(0, tests.size()).anyMatch(i -> isHopeless(problem, tests, i, outcomes.get(i), cpuLimit));
+                || IntStream.range(0, tests.size())
+                        .anyMatch(i -> isHopeless(problem, tests, i, outcomes.get(i), cpuLimit));
         if (isInDoubt) {
             return Optional.empty();
         }

@@ -222,7 +222,8 @@ final class JudgingPipeline {
         }
         Optional<MeasuredComplexity> complexity = Optional.empty();
         if (all && !task.limitIsGiven()) {
-            TimeoutRecheck.Seen seen = timeoutRecheck.at(judged, limit -> judged(task.again(limit), program, cases, runner));
+            TimeoutRecheck.Seen seen =
+                    timeoutRecheck.at(judged, limit -> judged(task.again(limit), program, cases, runner));
             judged = seen.judged();
             ComplexityClass allowed = task.problem().complexity().acceptedTime();
             complexity = seen.growth().isPresent() ? seen.growth() : quadraticTime.reject(judged, allowed);
@@ -258,7 +259,10 @@ final class JudgingPipeline {
     ///
     /// @param asWritten the code without any repairs, if it got some
     private FollowUpQuestionFinder.Asked askFollowUps(
-            Task task, VerdictExplainer.JudgedRun accepted, ResumableRunner process, Optional<Compilation<Program>> asWritten)
+            Task task,
+            VerdictExplainer.JudgedRun accepted,
+            ResumableRunner process,
+            Optional<Compilation<Program>> asWritten)
             throws IOException, InterruptedException, BrokenPackageException {
         if (isShownEarly(task, accepted)) {
             task.progress().accepted(accepted.cases().size());

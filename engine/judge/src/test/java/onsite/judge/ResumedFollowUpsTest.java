@@ -63,7 +63,10 @@ final class ResumedFollowUpsTest {
         Fixture.assumeInstalled(language);
         Problem problem = Fixture.problem("climbing-stairs");
         var code = new Submission(
-                problem.id(), language, new TreeMap<>(Map.of(language.fileName(), counter(language))), Optional.empty());
+                problem.id(),
+                language,
+                new TreeMap<>(Map.of(language.fileName(), counter(language))),
+                Optional.empty());
         var compiled = (Compilation.Done<Program>) Fixture.support(language).compile(code, problem.signature());
 
         try (Program program = compiled.program();
@@ -72,7 +75,8 @@ final class ResumedFollowUpsTest {
             assertThat(said(first)).containsExactly("1: call 1", "2: call 2");
 
             List<Integer> heard = new ArrayList<>();
-            RunLog second = runner.resume(first, CPU, TWO_TESTS, (test, _) -> heard.add(test)).orElseThrow();
+            RunLog second = runner.resume(first, CPU, TWO_TESTS, (test, _) -> heard.add(test))
+                    .orElseThrow();
             assertThat(said(second)).containsExactly("3: call 3", "4: call 4");
             assertThat(heard).containsExactly(0, 1);
             assertThat(runner.resume(first, CPU, TWO_TESTS, (_, _) -> true)).isEmpty();
@@ -115,6 +119,7 @@ final class ResumedFollowUpsTest {
         Fixture.assumeInstalled(Language.JAVASCRIPT);
         String script = "const lines = require('fs').readFileSync(0, 'utf8').split('\\n');";
 
-        assertThat(Fixture.judged("two-sum", Language.JAVASCRIPT, script).label()).isEqualTo("Wrong Signature");
+        assertThat(Fixture.judged("two-sum", Language.JAVASCRIPT, script).label())
+                .isEqualTo("Wrong Signature");
     }
 }

@@ -3,6 +3,7 @@ package onsite.labs.program;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -26,8 +27,9 @@ import onsite.runner.run.RunningProgram;
 import onsite.runner.run.StdioRun;
 import org.jspecify.annotations.Nullable;
 
-/// The candidate's code, running in its sandbox. One process hosts the servers of many runs, and gets the next call of
-/// each in one batch, because a round trip to the process costs more than most calls.
+/// The candidate's code, running in its sandbox. One process hosts the servers of many runs, and gets their next calls
+/// in batches, because a round trip to the process costs more than most calls. It works on one half of the runs while
+/// Onsite simulates the other. The runs still advance in the same order, so timing can't change a result.
 ///
 /// The driver first prints `ready`, or `refused LINE "why"`. Then Onsite writes a line for each call, and an empty one:
 /// `PLACE CLOCK SEED METHOD ARGUMENTS`, where `SEED` is a random seed, and `ROOM` if the disk is full. After a `!`, the
@@ -41,6 +43,12 @@ public final class LabProcess implements AutoCloseable {
 
     /// A round trip to the process costs about as much as this many calls.
     private static final int CALLS_PER_BATCH = 2;
+
+    /// Splitting fewer calls than this costs more than it saves.
+    private static final int SPLIT_MIN = 4;
+
+    /// What a pipe holds on every system. Writing more could wait for a process that waits for us to read.
+    private static final int PIPE_BYTES = 16 << 10;
 
     /// The limits for one batch of calls. The drivers detect most infinite loops sooner, and report the line.
     private static final RunLimits ALLOWANCE =
@@ -68,6 +76,10 @@ public final class LabProcess implements AutoCloseable {
 
     private record Driver(ProgramGroup job, RunningProgram program, BoundedLineReader lines) {}
 
+    /// Calls that were sent, and whose actions haven't been read yet.
+    private record Batch(List<SimulatedRun> runs, int bytes) {}
+
+    private final ArrayDeque<Batch> unanswered = new ArrayDeque<>();
     private final ExecutionSlot slot;
     private final LabSource source;
     private final StdioProgram built;
@@ -115,29 +127,60 @@ public final class LabProcess implements AutoCloseable {
             throws IOException, InterruptedException, CodeRejectedException, Halted {
         Driver running = started();
         @Nullable SimulatedRun[] places = new SimulatedRun[TOGETHER];
-        var asked = new ArrayList<SimulatedRun>();
-        var batch = new StringBuilder();
-        do {
-            asked.clear();
-            batch.setLength(0);
-            for (int i = 0; i < TOGETHER; i++) {
-                SimulatedRun run = places[i];
-                while (run != null || runs.hasNext()) {
-                    run = run == null ? runs.next() : run;
-                    Optional<HandlerCall> call = run.next();
-                    if (call.isPresent()) {
-                        batch.append(run.needsFields(call.get()) ? "!" : "");
-                        write(batch.append(i), call.get());
-                        asked.add(run);
-                        break;
-                    }
-                    ended.accept(run);
-                    run = null;
-                }
-                places[i] = run;
+        try {
+            int asked = 0;
+            do {
+                asked = advance(running, places, runs, ended, asked < SPLIT_MIN ? TOGETHER : (asked + 1) / 2);
+                calls += asked;
+                batches += asked > 0 ? 1 : 0;
+            } while (asked > 0);
+        } finally {
+            if (!unanswered.isEmpty()) {
+                stop(); // or the next runs would get these actions
             }
-            exchange(running, batch, asked);
-        } while (!asked.isEmpty());
+        }
+    }
+
+    /// Sends the next call of every place, and starts new runs in the free ones.
+    ///
+    /// @return the number of calls
+    private int advance(
+            Driver running,
+            @Nullable SimulatedRun[] places,
+            Iterator<SimulatedRun> runs,
+            Consumer<SimulatedRun> ended,
+            int batchSize)
+            throws IOException, InterruptedException, CodeRejectedException, Halted {
+        var asked = new ArrayList<SimulatedRun>();
+        var lines = new StringBuilder();
+        int count = 0;
+        for (int i = 0; i < TOGETHER; i++) {
+            SimulatedRun run = places[i];
+            while (run != null && run.isWaiting()) {
+                receive(running);
+            }
+            while (run != null || runs.hasNext()) {
+                run = run == null ? runs.next() : run;
+                Optional<HandlerCall> call = run.next();
+                if (call.isPresent()) {
+                    lines.append(run.needsFields(call.get()) ? "!" : "");
+                    write(lines.append(i), call.get());
+                    asked.add(run);
+                    count++;
+                    break;
+                }
+                ended.accept(run);
+                run = null;
+            }
+            places[i] = run;
+
+            if (asked.size() == batchSize || (i == TOGETHER - 1 && !asked.isEmpty())) {
+                send(running, lines, List.copyOf(asked));
+                asked.clear();
+                lines.setLength(0);
+            }
+        }
+        return count;
     }
 
     private static void write(StringBuilder batch, HandlerCall call) {
@@ -148,32 +191,58 @@ public final class LabProcess implements AutoCloseable {
         batch.append('\n');
     }
 
-    private void exchange(Driver running, StringBuilder batch, List<SimulatedRun> asked)
+    private void send(Driver running, StringBuilder lines, List<SimulatedRun> asked)
             throws IOException, InterruptedException, CodeRejectedException, Halted {
         if (Thread.interrupted()) {
             throw new InterruptedException();
         }
-        if (asked.isEmpty()) {
-            return;
+        byte[] bytes = lines.append('\n').toString().getBytes(StandardCharsets.UTF_8);
+        while (!unanswered.isEmpty() && bytesBehindOldest() + bytes.length > PIPE_BYTES) {
+            receive(running);
         }
+
+        renew(running);
+        unanswered.add(new Batch(asked, bytes.length));
+        try {
+            running.program.input().write(bytes);
+            running.program.input().flush();
+        } catch (IOException _) {
+            // the process has ended, which reading its actions will detect
+        }
+    }
+
+    /// The process reads all of the oldest batch before it writes anything.
+    private int bytesBehindOldest() {
+        int bytes = -unanswered.getFirst().bytes();
+        for (Batch batch : unanswered) {
+            bytes += batch.bytes();
+        }
+        return bytes;
+    }
+
+    private void renew(Driver running) {
         if (System.nanoTime() - renewed > RENEWAL_NANOS) {
             renewed = System.nanoTime();
             running.program.renew();
         }
+    }
+
+    /// Reads the actions of the oldest batch.
+    private void receive(Driver running) throws IOException, InterruptedException, CodeRejectedException, Halted {
+        renew(running);
         try {
-            running.program.input().write(batch.append('\n').toString().getBytes(StandardCharsets.UTF_8));
-            running.program.input().flush();
-            for (SimulatedRun run : asked) {
+            for (SimulatedRun run : unanswered.getFirst().runs()) {
                 run.did(actions(running.lines, run));
             }
-            calls += asked.size();
-            batches++;
+            unanswered.removeFirst();
         } catch (IOException _) {
+            List<SimulatedRun> suspects =
+                    unanswered.stream().flatMap(batch -> batch.runs().stream()).toList();
             String how = how(running);
-            if (asked.size() == 1) {
-                asked.getFirst().stuck(how, 0);
+            if (suspects.size() == 1) {
+                suspects.getFirst().stuck(how, 0);
             }
-            throw new Halted(asked);
+            throw new Halted(suspects);
         }
     }
 
@@ -267,6 +336,7 @@ public final class LabProcess implements AutoCloseable {
     }
 
     private void stop() {
+        unanswered.clear();
         if (process != null) {
             earlierCpuNanos += process.program.cpuNanos();
             process.job.close();

@@ -83,7 +83,7 @@ final class FaultInjector {
 
     /// Crashes the server if a crash is due before its next action, and returns whether it did.
     boolean crashes(SimulatedServer server) {
-        for (Fault fault : run.faults.all()) {
+        for (Fault fault : run.faults.at(run.now())) {
             if (fault.at() == run.now()
                     && fault.hits(Fault.Kind.CRASH, server.name)
                     && fault.amount() <= server.done(run.now())) {

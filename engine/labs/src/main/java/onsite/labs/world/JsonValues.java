@@ -21,6 +21,9 @@ public final class JsonValues {
     private JsonValues() {}
 
     public static String json(@Nullable Object value) {
+        if (value == null || value instanceof Long || value instanceof Boolean) {
+            return String.valueOf(value);
+        }
         try {
             return JSON.writeValueAsString(value);
         } catch (JsonProcessingException e) {

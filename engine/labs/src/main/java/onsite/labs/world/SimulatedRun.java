@@ -38,6 +38,7 @@ public final class SimulatedRun {
     private BooleanSupplier givesUp = () -> false;
     private boolean undecided;
     private int calls;
+    private boolean isWaiting;
 
     private SimulatedRun(LabRules rules, Story story, Optional<RandomFaultInjector> chaos, boolean shown) {
         this.rules = rules;
@@ -224,12 +225,20 @@ public final class SimulatedRun {
                 fail("Messages or timers keep multiplying.", 0);
             }
         }
-        return failure.isEmpty() ? cluster.waiting() : Optional.empty();
+        Optional<HandlerCall> call = failure.isEmpty() ? cluster.waiting() : Optional.empty();
+        isWaiting = call.isPresent();
+        return call;
+    }
+
+    /// Whether it has yet to hear what the server [#did] in the [#next] call.
+    public boolean isWaiting() {
+        return isWaiting;
     }
 
     /// @param actions what the server did during the [#next] call, in order
     public void did(List<ServerAction> actions) {
         calls++;
+        isWaiting = false;
         HandlerCall call = cluster.waiting().orElseThrow();
         if (rules.inspects(call)) {
             String fields = actions.stream()

@@ -27,10 +27,11 @@ BITS = (1 << 64) - 1
 
 did: list[str] = []  # what the running call has done so far
 answers: list[str] = []  # what the earlier calls of this batch did
+spellings: dict[str, str] = {}  # the class's own name for a method
 out = sys.stdout
 
 
-class Now:
+class Call:
     """The running call."""
 
     number = 0
@@ -41,6 +42,9 @@ class Now:
     printed = 0
     read = 0
     room: int | None = None  # how many more bytes fit on the disk, if it's full
+
+
+Now = Call()  # setting an attribute of the class itself would discard the interpreter's caches
 
 
 class Misuse(Exception):
@@ -265,11 +269,14 @@ def handler(server: Any, method: str, arguments: list[Any]) -> Callable[..., Any
     """Finds new_id for newId, too."""
     found = getattr(server, method, None)
     if not callable(found):
+        found = getattr(server, spellings.get(method, method), None)
+    if not callable(found):
         wanted = method.replace("_", "").lower()
         names = [it for it in dir(type(server)) if it.replace("_", "").lower() == wanted and callable(getattr(server, it))]
         if not names:
             hidden = f", because the attribute {method} hides it" if hasattr(server, method) else ""
             raise Misuse(f"there's no method {method} for {encode(arguments):.80}{hidden}")
+        spellings[method] = names[0]
         found = getattr(server, names[0])
     return found
 

@@ -32,11 +32,7 @@ final class AnswerReader {
         String decode(String payload) throws WrongShapeException;
     }
 
-    AnswerReader(
-            String nonce,
-            LimitWatchdog watch,
-            InputStream output,
-            long bytesMax) {
+    AnswerReader(String nonce, LimitWatchdog watch, InputStream output, long bytesMax) {
         this.prefix = nonce + " ";
         this.watch = watch;
         this.lines = new AnswerLineReader(output, bytesMax, watch::heard);

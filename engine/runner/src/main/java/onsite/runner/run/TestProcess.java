@@ -36,12 +36,18 @@ final class TestProcess implements AutoCloseable {
 
     /// @param frames one for each input
     /// @param marksMax how many markers the harness may print for this batch
-    record Batch(List<String> inputs, List<RequestFrame> frames, int marksMax, FunctionSubmissionRunner.Listener listener) {}
+    record Batch(
+            List<String> inputs, List<RequestFrame> frames, int marksMax, FunctionSubmissionRunner.Listener listener) {}
 
     /// @param polledMemoryBytes the memory limit; 0 if the kernel enforces it
     /// @param answerBytesMax for all batches together
     TestProcess(
-            Program program, Limits limits, Duration cpuPerTest, String nonce, long polledMemoryBytes, long answerBytesMax)
+            Program program,
+            Limits limits,
+            Duration cpuPerTest,
+            String nonce,
+            long polledMemoryBytes,
+            long answerBytesMax)
             throws IOException, InterruptedException {
         signature = program.signature();
         header = program.header(nonce);
@@ -98,7 +104,10 @@ final class TestProcess implements AutoCloseable {
         }
         return new RunLog(
                 answers.outcomes().subList(before, answers.outcomes().size()),
-                before == 0 ? parts : Stream.concat(Stream.of(""), parts.stream().skip(before + 1L)).toList(),
+                before == 0
+                        ? parts
+                        : Stream.concat(Stream.of(""), parts.stream().skip(before + 1L))
+                                .toList(),
                 answers.unloadable().or(answers::doubt),
                 ending,
                 exit,
@@ -138,12 +147,14 @@ final class TestProcess implements AutoCloseable {
 
     /// Kills a process that keeps running after its answer stream has closed.
     private void killIfLingering() {
-        var _ = process.onExit().orTimeout(DEAF_MILLIS_MAX, TimeUnit.MILLISECONDS).handle((ended, late) -> {
-            if (late != null) {
-                process.kill();
-            }
-            return ended;
-        });
+        var _ = process.onExit()
+                .orTimeout(DEAF_MILLIS_MAX, TimeUnit.MILLISECONDS)
+                .handle((ended, late) -> {
+                    if (late != null) {
+                        process.kill();
+                    }
+                    return ended;
+                });
     }
 
     @Override

@@ -12,6 +12,7 @@ import java.util.function.BiFunction;
 import onsite.labs.world.CompletedRequest;
 import onsite.labs.world.RuleViolation;
 import onsite.labs.world.SimulatedRun;
+import org.jspecify.annotations.Nullable;
 
 /// An online linearizability check: tracks every state that a correct n1 could be in, and finds the first response that
 /// fits none.
@@ -42,7 +43,22 @@ public final class PossibleStatesChecker<S> {
     }
 
     /// @param applied the start positions of pending requests that have already taken effect
-    private record Case<S>(S state, Set<Integer> applied) {}
+    /// @param stateHash kept, because a state may hold the whole history, and a case is hashed many times
+    private record Case<S>(int stateHash, S state, Set<Integer> applied) {
+        Case(S state, Set<Integer> applied) {
+            this(state.hashCode(), state, applied);
+        }
+
+        @Override
+        public int hashCode() {
+            return 31 * stateHash + applied.hashCode();
+        }
+
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Case<?> it && applied.equals(it.applied) && state.equals(it.state);
+        }
+    }
 
     private final BiFunction<S, CompletedRequest, Next<S>> model;
     private Set<Case<S>> cases = new LinkedHashSet<>();
@@ -60,12 +76,16 @@ public final class PossibleStatesChecker<S> {
                 .map(ServerCrashes.of(run)::untilItsCrash)
                 .sorted(Comparator.comparingInt(CompletedRequest::end))
                 .toList();
+        int[] earliestStart = earliestStarts(answers);
         var possible = new PossibleStatesChecker<>(first, model);
         for (int i = 0; i < answers.size(); i++) {
             CompletedRequest ending = answers.get(i);
-            List<CompletedRequest> open = answers.subList(i, answers.size()).stream()
-                    .filter(it -> it.start() < ending.end())
-                    .toList();
+            List<CompletedRequest> open = new ArrayList<>();
+            for (int later = i; later < answers.size() && earliestStart[later] < ending.end(); later++) {
+                if (answers.get(later).start() < ending.end()) {
+                    open.add(answers.get(later));
+                }
+            }
             if (!possible.end(ending, open)) {
                 run.leaveUndecided();
                 return Optional.empty();
@@ -75,6 +95,17 @@ public final class PossibleStatesChecker<S> {
             }
         }
         return Optional.empty();
+    }
+
+    /// For each index, the earliest start from there on.
+    private static int[] earliestStarts(List<CompletedRequest> answers) {
+        int[] starts = new int[answers.size()];
+        int earliest = Integer.MAX_VALUE;
+        for (int i = answers.size() - 1; i >= 0; i--) {
+            earliest = Math.min(earliest, answers.get(i).start());
+            starts[i] = earliest;
+        }
+        return starts;
     }
 
     /// @param open begins with `ending`
@@ -89,7 +120,7 @@ public final class PossibleStatesChecker<S> {
             var others = new HashSet<>(each.applied());
             boolean applied = others.remove(ending.startPosition());
             if (applied || !ending.isOk()) {
-                cases.add(new Case<>(each.state(), others));
+                cases.add(new Case<>(each.stateHash(), each.state(), others));
             }
             if (!applied) {
                 successors(each, open).stream().filter(seen::add).forEach(todo::add);
