@@ -2,8 +2,11 @@ package onsite.app;
 
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import onsite.app.admin.authoring.ContentCheckCommand;
 import onsite.app.admin.authoring.ContentNewCommand;
 import onsite.app.admin.authoring.ContentTableCommand;
@@ -105,25 +108,70 @@ public final class RootCommand implements Callable<Integer> {
         }
     }
 
-    /// Registers every subcommand, or only the one needed if the arguments start the server or the judge.
+    /// Registers every subcommand, or only the one that the arguments name. Picocli takes a quarter of a second to
+    /// inspect them all.
     static CommandLine commandsFor(CommandContext context, IntFunction<Integer> server, String... words) {
         var line = new CommandLine(new RootCommand(server)).addSubcommand(new ServeCommand(context, server));
-        if (words.length > 0 && words[0].equals("judge")) {
-            line.addSubcommand(new JudgeCommand(context));
-        } else if (!serves(words)) {
-            addCommands(line, context);
+        if (serves(words)) {
+            return line;
+        }
+        Map<String, Supplier<Object>> commands = commands(context);
+        Supplier<Object> named = commands.get(words[0]);
+        if (named == null || words[0].equals("completion")) {
+            commands.values().forEach(command -> line.addSubcommand(command.get()));
+        } else {
+            line.addSubcommand(named.get());
         }
         return line;
     }
 
-    /// Whether the arguments start the web app. Checked early, so that startup doesn't wait for picocli to inspect
-    /// all the other commands.
+    /// Whether the arguments start the web app.
     private static boolean serves(String[] words) {
         return words.length == 0 || words[0].equals("serve") || words[0].startsWith("--port");
     }
 
-    private static void addCommands(CommandLine line, CommandContext context) {
-        var content = ParentCommand.of(
+    /// By name, in the order of the help.
+    private static Map<String, Supplier<Object>> commands(CommandContext context) {
+        Map<String, Supplier<Object>> commands = new LinkedHashMap<>();
+        commands.put("judge", () -> new JudgeCommand(context));
+        commands.put("submit", () -> new JudgeCommand.Submit(context));
+        commands.put("problems", () -> new ProblemsCommand(context));
+        commands.put("paste", () -> new PasteCommand(context, System.in));
+        commands.put("start", () -> new StartCommand(context));
+        commands.put("watch", () -> new WatchCommand(context));
+        commands.put("completion", () -> new CompletionCommand(context));
+        commands.put("prepare", () -> new GenerateTestsCommand(context));
+        commands.put("assistant", () -> new AssistantCommand(context));
+        commands.put("content", () -> content(context));
+        commands.put("cards", () -> cards(context));
+        commands.put("review", () -> new CardReviewCommand(context, System.in));
+        commands.put("stats", () -> new StatsCommand(context));
+        commands.put("memory", () -> memory(context));
+        commands.put("plan", () -> new PlanCommand(context));
+        commands.put("today", () -> new TodayCommand(context));
+        commands.put("lab", () -> lab(context));
+        commands.put("drill", () -> drill(context));
+        commands.put("system", () -> system(context));
+        commands.put("design", () -> design(context));
+        commands.put("offers", () -> offers(context));
+        commands.put("history", () -> history(context));
+        commands.put("mcp", () -> new McpCommand(context, System.in));
+        commands.put("worker", () -> new WorkerCommand(context));
+        commands.put("doctor", () -> new DoctorCommand(context));
+        commands.put("address", () -> new ServerUrlCommand(context));
+        commands.put("invite", () -> new InviteCommand(context));
+        commands.put("models", () -> models(context));
+        commands.put("applications", () -> new ImportApplicationsCommand(context, context.keyboard()));
+        commands.put("export", () -> new ExportCommand(context));
+        commands.put("import", () -> new ImportCommand(context));
+        commands.put("backup", () -> new BackupCommand(context));
+        commands.put("restore", () -> new RestoreCommand(context));
+        commands.put("recover", () -> new RecoverCommand(context));
+        return commands;
+    }
+
+    private static CommandLine content(CommandContext context) {
+        return ParentCommand.of(
                         "content",
                         "For authors: creates and checks problems.",
                         "Use ./onsite content check, new, table or ask.")
@@ -131,63 +179,50 @@ public final class RootCommand implements Callable<Integer> {
                 .addSubcommand(new ContentNewCommand(context))
                 .addSubcommand(new ContentTableCommand(context))
                 .addSubcommand(new AskInterviewerCommand(context));
-        var cards = new CommandLine(new CardsCommand(context))
+    }
+
+    private static CommandLine cards(CommandContext context) {
+        return new CommandLine(new CardsCommand(context))
                 .addSubcommand(new CardsExportCommand(context))
                 .addSubcommand(new CardsImportCommand(context))
                 .addSubcommand(new CardsCheckCommand(context));
-        var models = new CommandLine(new ModelsCommand(context)).addSubcommand(new ModelsCommand.Fetch(context));
-        var memory = ParentCommand.of("memory", "Shows how the memory model works.", "Use ./onsite memory replay.")
+    }
+
+    private static CommandLine models(CommandContext context) {
+        return new CommandLine(new ModelsCommand(context)).addSubcommand(new ModelsCommand.Fetch(context));
+    }
+
+    private static CommandLine memory(CommandContext context) {
+        return ParentCommand.of("memory", "Shows how the memory model works.", "Use ./onsite memory replay.")
                 .addSubcommand(new FsrsReplayCommand(context));
-        var system = ParentCommand.of(
+    }
+
+    private static CommandLine system(CommandContext context) {
+        return ParentCommand.of(
                         "system",
                         "Runs systems that you can load and break.",
                         "Use ./onsite system list, run or engines.")
                 .addSubcommand(new SystemListCommand(context))
                 .addSubcommand(new SystemRunCommand(context, System.in))
                 .addSubcommand(new BackingServicesCommand(context));
-        var offers = ParentCommand.of("offers", "Compares job offers.", "Use ./onsite offers compare FILE….")
+    }
+
+    private static CommandLine offers(CommandContext context) {
+        return ParentCommand.of("offers", "Compares job offers.", "Use ./onsite offers compare FILE….")
                 .addSubcommand(new CompareOffersCommand(context.terminal(), context.clock()));
-        var history = ParentCommand.of(
+    }
+
+    private static CommandLine history(CommandContext context) {
+        return ParentCommand.of(
                         "history",
                         "Checks what concurrent clients saw.",
                         "Use ./onsite history check --model MODEL FILE.")
                 .addSubcommand(new HistoryCheckCommand(context.terminal(), context.clock()));
-        var design = ParentCommand.of("design", "Simulates system designs.", "Use ./onsite design simulate FILE.")
+    }
+
+    private static CommandLine design(CommandContext context) {
+        return ParentCommand.of("design", "Simulates system designs.", "Use ./onsite design simulate FILE.")
                 .addSubcommand(new SimulateCommand(context.terminal()));
-        line.addSubcommand(new JudgeCommand(context))
-                .addSubcommand(new JudgeCommand.Submit(context))
-                .addSubcommand(new ProblemsCommand(context))
-                .addSubcommand(new PasteCommand(context, System.in))
-                .addSubcommand(new StartCommand(context))
-                .addSubcommand(new WatchCommand(context))
-                .addSubcommand(new CompletionCommand(context))
-                .addSubcommand(new GenerateTestsCommand(context))
-                .addSubcommand(new AssistantCommand(context))
-                .addSubcommand(content)
-                .addSubcommand(cards)
-                .addSubcommand(new CardReviewCommand(context, System.in))
-                .addSubcommand(new StatsCommand(context))
-                .addSubcommand(memory)
-                .addSubcommand(new PlanCommand(context))
-                .addSubcommand(new TodayCommand(context))
-                .addSubcommand(lab(context))
-                .addSubcommand(drill(context))
-                .addSubcommand(system)
-                .addSubcommand(design)
-                .addSubcommand(offers)
-                .addSubcommand(history)
-                .addSubcommand(new McpCommand(context, System.in))
-                .addSubcommand(new WorkerCommand(context))
-                .addSubcommand(new DoctorCommand(context))
-                .addSubcommand(new ServerUrlCommand(context))
-                .addSubcommand(new InviteCommand(context))
-                .addSubcommand(models)
-                .addSubcommand(new ImportApplicationsCommand(context, context.keyboard()))
-                .addSubcommand(new ExportCommand(context))
-                .addSubcommand(new ImportCommand(context))
-                .addSubcommand(new BackupCommand(context))
-                .addSubcommand(new RestoreCommand(context))
-                .addSubcommand(new RecoverCommand(context));
     }
 
     private static CommandLine lab(CommandContext context) {

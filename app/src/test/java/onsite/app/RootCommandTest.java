@@ -13,9 +13,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Clock;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import onsite.app.platform.command.CommandContext;
 import onsite.app.platform.text.Terminal;
@@ -46,6 +48,21 @@ class RootCommandTest {
 
     private static Ran run(String... words) {
         return run(Map.of("ONSITE_HOME", home.toString()), words);
+    }
+
+    @Test
+    void everyCommandIsFoundAloneUnderItsOwnName(@TempDir Path temp) {
+        CommandContext context = RecordedVersion.surroundings(temp, temp);
+        Set<String> all = RootCommand.commandsFor(context, port -> port, "--help")
+                .getSubcommands()
+                .keySet();
+
+        assertThat(all)
+                .hasSizeGreaterThan(30)
+                .filteredOn(name -> !name.equals("completion"))
+                .allSatisfy(name -> assertThat(RootCommand.commandsFor(context, port -> port, name)
+                                .getSubcommands())
+                        .containsOnlyKeys(new HashSet<>(List.of("serve", name))));
     }
 
     @Test

@@ -66,10 +66,12 @@ public final class MockEventLog {
 
     /// The events of every session that starts with this type, oldest session first.
     public List<List<Event>> startingWith(Class<? extends MockEvent> type) {
-        return events.cached(type, () -> sessions("order by at, n", Map.of()).stream()
-                .filter(session -> type.isInstance(session.getFirst().body()))
-                .map(List::copyOf)
-                .toList());
+        return events.cached(
+                type,
+                () -> sessions("order by at, n", Map.of()).stream()
+                        .filter(session -> type.isInstance(session.getFirst().body()))
+                        .map(List::copyOf)
+                        .toList());
     }
 
     private List<List<Event>> sessions(String condition, Map<String, ?> values) {
