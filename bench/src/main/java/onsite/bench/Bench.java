@@ -13,8 +13,7 @@ public final class Bench {
     private static final int SOAK_PROBLEMS = 24;
     private static final List<String> SIZE_PROBLEMS = List.of("two-sum", "coin-change");
     private static final Duration SIZE_TIME = Duration.ofMinutes(4);
-    private static final String WRONG =
-            "class Solution { public int[] twoSum(int[] a, int t) { return new int[] {0, 1}; } }";
+    static final String WRONG = "class Solution { public int[] twoSum(int[] a, int t) { return new int[] {0, 1}; } }";
 
     private Bench() {}
 
@@ -37,6 +36,7 @@ public final class Bench {
                     Path catalog = root.resolve("content/problems");
                     SoakBench.run(root, scratch, new Workload(catalog, SOAK_SEED, SOAK_PROBLEMS));
                 }
+                case "wide" -> exit = WideBench.run(root, scratch, rest);
                 default -> exit = compare(root, scratch, all);
             }
         } finally {

@@ -118,7 +118,7 @@ record BenchOptions(
         return file;
     }
 
-    private static Path built(Path checkout) {
+    static Path built(Path checkout) {
         if (!Files.isDirectory(checkout.resolve("app/target/onsite/lib"))) {
             throw new IllegalArgumentException(checkout + " isn't a built checkout. Run ./onsite --help in it first.");
         }

@@ -100,6 +100,32 @@ final class BrowserDriver implements AutoCloseable {
         page.evaluate(WATCH, WAIT_MILLIS);
     }
 
+    /// Opens a page.
+    ///
+    /// @return milliseconds until it has loaded
+    double open(String path) {
+        long began = System.nanoTime();
+        page.navigate(address + path);
+        opened = "";
+        return Samples.millisSince(began);
+    }
+
+    /// Loads an earlier submission of any type into its editor, and submits it again.
+    ///
+    /// @return milliseconds until the verdict is on the screen
+    double resubmit(String id) throws IOException {
+        var _ = open("/submissions/" + id);
+        page.locator("#load").click();
+        page.locator(".cm-content").first().click();
+        page.evaluate(WATCH, WAIT_MILLIS);
+        page.keyboard().press("Control+Shift+Enter");
+        Map<?, ?> seen = requireNonNull((Map<?, ?>) page.evaluate("() => window.seen"));
+        if (seen.get("millis") instanceof Number millis) {
+            return millis.doubleValue();
+        }
+        throw new IOException("submitting " + id + " again got no verdict");
+    }
+
     /// Submits the code from [#write].
     ///
     /// @return milliseconds until the verdict is on the screen

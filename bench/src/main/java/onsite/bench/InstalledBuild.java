@@ -1,5 +1,6 @@
 package onsite.bench;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -146,6 +147,23 @@ final class InstalledBuild implements AutoCloseable {
     String run(String... words) throws IOException, InterruptedException {
         server();
         return Subprocesses.run(launcher(home, words));
+    }
+
+    /// Runs a command on a data folder, and ignores what it prints.
+    ///
+    /// @return its exit code
+    int exitOf(Path data, List<String> words) throws IOException, InterruptedException {
+        return launcher(data, words.toArray(String[]::new))
+                .redirectInput(new File("/dev/null"))
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .start()
+                .waitFor();
+    }
+
+    /// The data folder of [#server].
+    Path home() {
+        return home;
     }
 
     /// Whether `onsite judge` has `--no-explain`, which older builds lack.
