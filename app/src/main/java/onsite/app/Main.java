@@ -10,12 +10,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import onsite.app.platform.command.CommandContext;
+import onsite.app.platform.command.ReadingCommands;
 import onsite.app.platform.command.RemoteCommandSender;
 import onsite.app.platform.text.ExitCode;
 import onsite.app.platform.text.Terminal;
 
-/// The entry point. Delegates `onsite judge` and `onsite submit` to the running server if it can, and otherwise runs
-/// the command itself.
+/// The entry point. Delegates `onsite judge`, `onsite submit` and the [ReadingCommands] to the running server if it
+/// can, and otherwise runs the command itself.
 ///
 /// The launcher passes these system properties:
 ///
@@ -55,7 +56,10 @@ public final class Main {
                 .toAbsolutePath()
                 .normalize();
         Path userHome = Path.of(System.getProperty("user.home"));
-        if (words.length > 0 && (words[0].equals("judge") || words[0].equals("submit"))) {
+        boolean judges = words.length > 0 && (words[0].equals("judge") || words[0].equals("submit"));
+        // The server would show the days of its own time zone.
+        boolean reads = ReadingCommands.include(List.of(words)) && !environment.containsKey("TZ");
+        if (judges || reads) {
             RemoteCommandSender.Reply reply =
                     new RemoteCommandSender(terminal, environment, userHome, content).run(List.of(words));
             if (reply.exit().isPresent()) {

@@ -88,6 +88,7 @@ import onsite.app.platform.submissions.DraftChecker;
 import onsite.app.platform.submissions.SharedProgramRunner;
 import onsite.app.platform.submissions.SideTaskQueue;
 import onsite.app.platform.submissions.SubmissionService;
+import onsite.app.platform.text.ExitCode;
 import onsite.app.platform.web.AssetPages;
 import onsite.app.platform.web.JournalFilter;
 import onsite.app.platform.web.PageLayout.Section;
@@ -282,7 +283,12 @@ record RouteTableFactory(
                 new ImportPages(app, shared),
                 new BackupPages(app),
                 new AssetPages(app.templates()::assets),
-                new RemoteCommandRoutes(app, context, home),
+                new RemoteCommandRoutes(
+                        app,
+                        context,
+                        home,
+                        (client, words) ->
+                                RootCommand.run(client, _ -> ExitCode.BAD_INPUT, words.toArray(String[]::new))),
                 new SharedRoundPages(mocks, live, network),
                 new SpeakingPages(app, recordings),
                 new DrillPages(app, shops),

@@ -11,8 +11,10 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.ToIntBiFunction;
 import java.util.function.UnaryOperator;
 import onsite.app.platform.command.CommandContext;
+import onsite.app.platform.command.ReadingCommands;
 import onsite.app.platform.command.RemoteCommandOutput;
 import onsite.app.platform.command.RemoteCommandRequest;
 import onsite.app.platform.command.RunningServerInfo;
@@ -41,10 +43,17 @@ import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 
 /// Runs commands on behalf of a [onsite.app.platform.command.RemoteCommandSender]: reads its files, judges them, and
-/// formats the output.
+/// formats the output. It also runs the [ReadingCommands].
 ///
 /// It never reports an error. It declines the command instead, and the client runs it itself.
-public record RemoteCommandRoutes(AppContext app, CommandContext surroundings, DataFolder home) implements Routes {
+///
+/// @param commands runs a command line, and returns its exit code
+public record RemoteCommandRoutes(
+        AppContext app,
+        CommandContext surroundings,
+        DataFolder home,
+        ToIntBiFunction<CommandContext, List<String>> commands)
+        implements Routes {
     private static final Logger log = LoggerFactory.getLogger(RemoteCommandRoutes.class);
     private static final int HEARTBEAT_SECONDS = 15;
 
@@ -89,7 +98,14 @@ public record RemoteCommandRoutes(AppContext app, CommandContext surroundings, D
                 request.content(),
                 surroundings.snapshot(),
                 surroundings.clock(),
-                surroundings.features());
+                surroundings.features(),
+                Optional.of(app.store()));
+        if (ReadingCommands.include(request.words())) {
+            if (!request.content().equals(app.content().root()) || !self.hasRead(request.content())) {
+                throw new BadInputException("The server has read other content.");
+            }
+            return commands.applyAsInt(client, request.words());
+        }
         if (request.words().getFirst().equals("prepare")) {
             parsed(new GenerateTestsCommand(client), request.words()).begin(app.submissions());
             return ExitCode.DONE;

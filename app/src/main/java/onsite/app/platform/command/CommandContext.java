@@ -52,6 +52,7 @@ import org.jspecify.annotations.Nullable;
 /// @param content the folder that holds `problems/` and `cards/`
 /// @param snapshot caches the parsed content, in the build folder; empty to parse it every time
 /// @param features the exercise types
+/// @param serversStore present if a server runs the command, because a process must open its database only once
 public record CommandContext(
         Terminal terminal,
         Map<String, String> environment,
@@ -59,7 +60,8 @@ public record CommandContext(
         Path content,
         Optional<Path> snapshot,
         Clock clock,
-        List<Feature> features) {
+        List<Feature> features,
+        Optional<Store> serversStore) {
 
     /// Whatever is parsed lazily belongs to one instance, so commands and servers of a process share it.
     private static final AtomicReference<@Nullable LoadedContent> LATEST_CONTENT = new AtomicReference<>();
@@ -69,6 +71,17 @@ public record CommandContext(
         environment = Map.copyOf(environment);
     }
 
+    public CommandContext(
+            Terminal terminal,
+            Map<String, String> environment,
+            Path userHome,
+            Path content,
+            Optional<Path> snapshot,
+            Clock clock,
+            List<Feature> features) {
+        this(terminal, environment, userHome, content, snapshot, clock, features, Optional.empty());
+    }
+
     /// @throws onsite.app.platform.store.StoreException when the folder can't be used
     public DataFolder home() {
         return DataFolder.open(environment, userHome);
@@ -76,7 +89,7 @@ public record CommandContext(
 
     /// Opens the database in the data folder. The caller closes it.
     public Store openStore() {
-        return Store.open(home().database(), migrations());
+        return serversStore.map(Store::retain).orElseGet(() -> Store.open(home().database(), migrations()));
     }
 
     /// Converts older data, with this content.

@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -59,6 +60,7 @@ public final class Store implements AutoCloseable {
     private final QueryCache cache;
     private final DatabasePubSub signals;
     private final Optional<DatabaseCircuitBreaker> outage;
+    private final AtomicInteger users = new AtomicInteger(1);
     private final AtomicLong queries = new AtomicLong();
     private final AtomicLong writingNanos = new AtomicLong();
     private final AtomicLong waitingNanos = new AtomicLong();
@@ -406,8 +408,17 @@ public final class Store implements AutoCloseable {
                 : dialect.isFull(e) ? new DiskFullException(dialect.place(), e) : e;
     }
 
+    /// Adds a user, who has to close it, too. It stays open until the last one has.
+    public Store retain() {
+        users.incrementAndGet();
+        return this;
+    }
+
     @Override
     public void close() {
+        if (users.decrementAndGet() > 0) {
+            return;
+        }
         signals.close();
         outage.ifPresent(DatabaseCircuitBreaker::close);
         file.ifPresent(DatabaseFileMonitor::close);

@@ -137,6 +137,21 @@ class JudgeThroughServerTest {
     }
 
     @Test
+    void theServerRunsCommandsThatOnlyReadAndKeepsItsDatabaseOpen() throws Exception {
+        Path loaded = build.resolve("reading.txt");
+        ProcessBuilder stats = command(home, List.of("-Xlog:class+load:file=" + loaded), "stats");
+        stats.environment().remove("TZ");
+
+        assertThat(ran(stats).out()).contains("problems solved");
+
+        assertThat(Files.readString(loaded)).doesNotContain("picocli");
+        assertThat(api.get("/progress").statusCode()).isEqualTo(200);
+        for (String[] words : new String[][] {{"problems", "--json"}, {"problems", "--difficulty=none"}}) {
+            assertThat(judge(home, words)).isEqualTo(judge(alone, words));
+        }
+    }
+
+    @Test
     void theServerJudgesAndStoresNothing() throws Exception {
         long before = waited();
 
