@@ -43,6 +43,7 @@ final class RecordNames {
             name("pasted-problem", "pasted coding question"),
             name("pasted-design", "pasted design question"),
             name("note", "note"),
+            name("comment", "comment"),
             name("star", "star"),
             name("tutor", "tutor conversation"),
             name("lesson", "finished lesson"),
