@@ -50,12 +50,7 @@ final class CompilationCache implements AutoCloseable {
     static Shared unshared(LanguageSupport language, Problem problem, Submission submission)
             throws IOException, InterruptedException {
         DriverCode code = driverCode(problem, submission);
-        return new Shared(
-                language.current(),
-                code.withDriver(),
-                code.submission(),
-                problem.signature(),
-                DriverCode.of(problem, submission));
+        return new Shared(language.current(), code, problem.signature(), DriverCode.of(problem, submission));
     }
 
     /// The code that's compiled for a submission, which may have been written for another site.
@@ -98,16 +93,11 @@ final class CompilationCache implements AutoCloseable {
         private volatile Compilation.@Nullable Done<Program> done;
         private @Nullable Compilation<Program> last;
 
-        private Shared(
-                LanguageSupport language,
-                Submission submission,
-                Submission withoutDriver,
-                Signature signature,
-                DriverCode driver) {
-            this.withoutDriver = withoutDriver;
+        private Shared(LanguageSupport language, DriverCode code, Signature signature, DriverCode driver) {
+            this.withoutDriver = code.submission();
             this.driver = driver;
             this.language = language;
-            this.submission = submission;
+            this.submission = code.withDriver();
             this.signature = signature;
         }
 

@@ -97,13 +97,13 @@ final class WorkerToolchains {
             return Optional.of("the servers disagree on whether to use %s: give them all the same %s"
                     .formatted(HumanFormat.list(wanted, "or"), GroupToolchains.SETTING));
         }
-        String sentence =
-                "it has %1$s and the group uses %2$s: restart it with %2$s, or put %1$s in every server's %3$s";
         return releases.stream()
                 .filter(release -> !wanted.contains(release))
                 .sorted()
                 .findFirst()
-                .map(release -> sentence.formatted(release, wanted.getFirst(), GroupToolchains.SETTING));
+                .map(release ->
+                        "it has %1$s and the group uses %2$s: restart it with %2$s, or put %1$s in every server's %3$s"
+                                .formatted(release, wanted.getFirst(), GroupToolchains.SETTING));
     }
 
     private static String jobs(Language runtime) {

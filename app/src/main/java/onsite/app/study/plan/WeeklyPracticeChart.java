@@ -86,7 +86,7 @@ public record WeeklyPracticeChart(String total, List<Bar> bars) {
                     : 0;
             goals.put(day, new Goal(minutes, off));
         }
-        return goals;
+        return Map.copyOf(goals);
     }
 
     /// Whether the plan has begun by that day, and has an interview after it, but none on it.

@@ -50,17 +50,17 @@ class TeacherCommentsTest extends TeachingFixture {
         assertThat(code.select("#result").text()).contains("Wrong Answer", "nums = [3,3]");
         assertThat(code.select("tr.removed code").text()).isEqualTo("first");
         assertThat(code.select("tr.added code").text()).isEqualTo("second");
-        send(teacher, page(teacher, code.select(".ln a").last().attr("href")), MARKUP.replace("\n", "\r\n"));
+        send(teacher, page(teacher, code.select(".ln a").getLast().attr("href")), MARKUP.replace("\n", "\r\n"));
 
         Element news = page(ada, "/today").expectFirst(".inbox li");
         assertThat(news.text()).contains("Two Sum", "Mara commented");
         Document own = page(ada, news.expectFirst("a").attr("href"));
         Element remark = own.expectFirst("tr.remark");
-        assertThat(remark.previousElementSibling().text()).isEqualTo("2 same");
+        assertThat(own.select("tr:has(+ tr.remark)").text()).isEqualTo("2 same");
         assertThat(remark.expectFirst(".comment-text").wholeText()).isEqualTo(MARKUP);
         assertThat(page(ada, "/today").select(".inbox")).isEmpty();
 
-        send(ada, page(ada, remark.select("a").last().attr("href")), "Why?");
+        send(ada, page(ada, remark.select("a").getLast().attr("href")), "Why?");
         assertThat(page(teacher, "/teaching").select(".inbox").text()).contains("Ada replied");
         assertThat(page(teacher, forTeachers("Ada", second))
                         .select("tr.remark .comment-text")
@@ -277,8 +277,7 @@ class TeacherCommentsTest extends TeachingFixture {
         ApiClient leaving = stuckOn("Cy", "[[1,1],2]");
         ApiClient other = stuckOn("Dee", "[[4,5],9]");
         Document groups = page(teacher, assignment);
-        assertThat(groups.select(".mistake h3").first().text())
-                .isEqualTo("3 people get Wrong Answer on the same input");
+        assertThat(groups.expectFirst(".mistake h3").text()).isEqualTo("3 people get Wrong Answer on the same input");
         assertThat(groups.select(".names a")).isEmpty();
         answer(leaving, "no");
 
@@ -286,7 +285,7 @@ class TeacherCommentsTest extends TeachingFixture {
         Document sent = page(teacher, send(teacher, groups, "Two equal numbers are a pair."));
 
         assertThat(sent.select("#sent").text()).contains("went to 2 people");
-        assertThat(sent.select(".names").first().text()).isEqualTo("Ada (has a comment) Ben (has a comment)");
+        assertThat(sent.expectFirst(".names").text()).isEqualTo("Ada (has a comment) Ben (has a comment)");
         assertThat(page(ben, "/today").select(".inbox")).hasSize(1);
         assertThat(page(other, "/today").select(".inbox")).isEmpty();
         assertThat(page(leaving, "/today").select(".inbox")).isEmpty();

@@ -67,7 +67,7 @@ class Loader {
   /** Sources by path, such as `lodash/lodash.min.js`. @type {Record<string, string> | undefined} */
   #libraries;
 
-  /** @type {TypeScript | undefined} */
+  /** @type {InstanceType<typeof TypeScript> | undefined} */
   #typeScript;
 
   /** @param {string} librariesFile read when a library is first needed */
