@@ -1,4 +1,4 @@
-# A group's server, a worker and PostgreSQL. Settings come from .env; docs/hosting.md lists them.
+# A group's server, a worker and PostgreSQL. Settings come from .env; docs/settings.md lists them.
 name: onsite
 
 x-onsite: &onsite

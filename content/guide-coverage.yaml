@@ -9,7 +9,7 @@ sections:
     name: Stages
     items:
       - name: Phone screens, onsites, and the hiring decision
-        learn: [docs/concepts.md]
+        learn: [docs/debriefs.md]
         practice: [docs/mock-interviews.md]
       - name: From applications to offers
         learn: [content/cards/offers.yaml, docs/job-search.md]
@@ -20,19 +20,19 @@ sections:
         learn: [lesson:online-assessment]
         practice: [docs/mock-interviews.md]
       - name: Bug squash rounds
-        learn: [docs/bug-squashes.md]
+        learn: [docs/exercises.md]
         practice: [squash:letters, squash:bill-splitter, squash:kalends-reminders]
       - name: API integration rounds
-        learn: [docs/integration.md, lesson:api-styles]
+        learn: [docs/exercises.md, lesson:api-styles]
         practice: [integration:order-history, integration:refunds, question:paginated-sync]
       - name: Code review rounds
-        learn: [docs/code-reviews.md]
+        learn: [docs/exercises.md]
         practice: [question:review-order-lookup, question:review-money-transfer, question:review-token-bucket]
       - name: Tasks that grow level by level
-        learn: [docs/levels.md, lesson:next-requirement]
+        learn: [docs/exercises.md, lesson:next-requirement]
         practice: [levels:wallets, levels:stockroom, levels:spreadsheet]
       - name: Rounds with an AI assistant
-        learn: [docs/assisted-rounds.md]
+        learn: [docs/exercises.md]
 
   - chapter: Coding fundamentals
     name: The coding round
@@ -288,28 +288,28 @@ sections:
     items:
       - name: URL shortener
         learn: [worked:url-shortener]
-        practice: [design:url-shortener, docs/systems.md]
+        practice: [design:url-shortener, docs/incidents.md]
       - name: News feed
         learn: [worked:news-feed]
-        practice: [design:news-feed, docs/systems.md]
+        practice: [design:news-feed, docs/incidents.md]
       - name: Chat
         learn: [worked:chat-system]
-        practice: [design:chat-system, docs/systems.md]
+        practice: [design:chat-system, docs/incidents.md]
       - name: Video streaming
         learn: [worked:video-streaming]
-        practice: [design:video-streaming, docs/systems.md]
+        practice: [design:video-streaming, docs/incidents.md]
       - name: Ride hailing
         learn: [worked:ride-hailing]
-        practice: [design:ride-hailing, docs/systems.md]
+        practice: [design:ride-hailing, docs/incidents.md]
       - name: Distributed cache
         learn: [worked:distributed-cache]
-        practice: [design:distributed-cache, docs/systems.md]
+        practice: [design:distributed-cache, docs/incidents.md]
       - name: Rate limiter
         learn: [lesson:rate-limiting, worked:rate-limiter]
-        practice: [design:rate-limiter, lab:shared-rate-limiter, docs/systems.md]
+        practice: [design:rate-limiter, lab:shared-rate-limiter, docs/incidents.md]
       - name: Search engine
         learn: [worked:search-engine]
-        practice: [design:search-engine, docs/systems.md]
+        practice: [design:search-engine, docs/incidents.md]
 
   - chapter: Behavioral interviews
     name: Telling your stories
@@ -780,10 +780,10 @@ sections:
     items:
       - name: What to ask for, and how to answer objections
         learn: [lesson:negotiating, content/cards/offers.yaml]
-        practice: [docs/negotiation.md]
+        practice: [docs/offers.md]
       - name: Writing a counteroffer
         learn: [lesson:negotiating]
-        practice: [docs/negotiation.md]
+        practice: [docs/offers.md]
 
   - chapter: Pay and equity
     name: Market pay
@@ -791,7 +791,7 @@ sections:
       - name: Pay by level and location
         learn: [lesson:negotiating, content/cards/offers.yaml]
       - name: Finding salary data
-        learn: [docs/negotiation.md]
+        learn: [docs/offers.md]
   - chapter: Pay and equity
     name: Startup equity
     items:
@@ -815,7 +815,7 @@ sections:
     items:
       - name: Competing offers and deadline extensions
         learn: [lesson:negotiating, content/cards/offers.yaml]
-        practice: [docs/job-search.md, docs/negotiation.md]
+        practice: [docs/job-search.md, docs/offers.md]
 
   - chapter: Nerves and confidence
     name: Interview day
@@ -839,7 +839,7 @@ sections:
     items:
       - name: Blind 75, Grind 75, NeetCode 150, and Top Interview 150
         learn: [content/handouts/reading.md]
-        practice: [docs/lists.md]
+        practice: [docs/lessons.md]
       - name: Books, courses, and sites
         learn: [content/handouts/reading.md]
       - name: Mock interviews with people
@@ -853,7 +853,7 @@ sections:
         learn: [docs/plan.md]
       - name: A daily routine with reviews
         learn: [docs/plan.md]
-        practice: [docs/cards.md]
+        practice: [docs/lessons.md]
       - name: Knowing when you're ready
-        learn: [docs/readiness.md]
+        learn: [docs/grades.md]
         practice: [docs/mock-interviews.md]

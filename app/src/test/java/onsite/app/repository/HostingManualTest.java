@@ -124,7 +124,7 @@ class HostingManualTest {
     }
 
     private Outcome follow(String heading) throws Exception {
-        return run(block("backup.md", "## " + heading, "sh").replace("/var/backups/onsite", folder + "/backups"));
+        return run(block("hosting.md", "## " + heading, "sh").replace("/var/backups/onsite", folder + "/backups"));
     }
 
     private String query(String database, String sql) throws Exception {

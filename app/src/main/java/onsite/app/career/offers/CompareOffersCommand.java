@@ -51,7 +51,7 @@ import picocli.CommandLine.Parameters;
         name = "compare",
         description = {
             "Compares job offers, year by year.",
-            "Each file describes one offer. docs/offers.md shows the format, and content/offers has examples."
+            "Each file describes one offer. docs/formats.md shows the format, and content/offers has examples."
         })
 public final class CompareOffersCommand implements Callable<Integer> {
     private final Terminal terminal;

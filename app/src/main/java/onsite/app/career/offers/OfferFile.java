@@ -25,7 +25,7 @@ import onsite.catalog.yaml.YamlBinder;
 import onsite.catalog.yaml.YamlLocations;
 import onsite.catalog.yaml.YamlValue;
 
-/// The schema of an offer's YAML file. `docs/offers.md` describes the keys.
+/// The schema of an offer's YAML file. `docs/formats.md` describes the keys.
 record OfferFile(
         String company,
         String level,

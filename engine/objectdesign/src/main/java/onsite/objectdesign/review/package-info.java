@@ -3,7 +3,7 @@
 /// [DesignReview] takes source code and returns [DesignFlaw]s. It reads syntax trees, and never runs the code.
 /// [JavaOutliner] and [SandboxedOutliner] turn Java, Python and Go into one [Outline], which the shared rules read. A
 /// rule that needs javac's own trees implements [DesignReviewRule]. To add either, list it in [DesignReview].
-/// `docs/design-review.md` lists the rules. A rule that isn't sure reports nothing: a false positive is a bug.
+/// `content/objects/README.md` lists the rules. A rule that isn't sure reports nothing: a false positive is a bug.
 @NullMarked
 package onsite.objectdesign.review;
 

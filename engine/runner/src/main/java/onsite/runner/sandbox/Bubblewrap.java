@@ -94,7 +94,7 @@ final class Bubblewrap implements Sandbox {
     static String remedy(Path settings) {
         if (holds(settings.resolve("kernel/apparmor_restrict_unprivileged_userns"), "1")) {
             return ". AppArmor restricts user namespaces, as on Ubuntu 24.04:"
-                    + " docs/install.md has a profile that allows them for bubblewrap";
+                    + " docs/troubleshooting.md has a profile that allows them for bubblewrap";
         }
         if (holds(settings.resolve("kernel/unprivileged_userns_clone"), "0")) {
             return ". To allow user namespaces, run: sudo sysctl kernel.unprivileged_userns_clone=1";
