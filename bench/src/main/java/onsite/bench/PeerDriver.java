@@ -79,7 +79,7 @@ final class PeerDriver {
     static String command(Language language, String toolchain) {
         String command = switch (language) {
             case JAVA -> "'$T/bin/javac' Main.java Solution.java && exec '$T/bin/java' Main";
-            case PYTHON -> "exec '$T' -B main.py";
+            case PYTHON -> "exec '$T' -E -S -B main.py";
             case GO -> "'$T/bin/go' build -o main main.go solution.go && exec ./main";
             case CPP -> "'$T' -std=gnu++20 -O1 -w -o main main.cpp && exec ./main";
             case JAVASCRIPT, TYPESCRIPT -> "exec '$T' main.cjs " + language.fileName();

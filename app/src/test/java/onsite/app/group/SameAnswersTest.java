@@ -41,7 +41,7 @@ class SameAnswersTest {
     /// Sentences that are about where Onsite runs.
     private static final String ON_PURPOSE =
             "Have them open this address in another browser window on this computer|Send this address to somebody in your group"
-                    + "|Everything stays on your computer|Your journal is yours alone";
+                    + "|Everything stays on your computer|Your journal is yours alone|<a href=\"/shared/\\w+\">Ask your teachers</a>";
 
     @TempDir
     private static Path temp;

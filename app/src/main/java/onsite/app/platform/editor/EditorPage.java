@@ -55,7 +55,9 @@ public record EditorPage(
                 .atZone(user.practice().zone())
                 .truncatedTo(ChronoUnit.DAYS)
                 .toInstant();
+        // Both read the same practice history, and any query in between would make a group's server check it again.
         LessonProgress lessons = user.lessons();
+        String comesBack = user.comesBack(exercise.id());
         Optional<Lesson> afterFailures = lessons.afterFailures(exercise.id());
         Optional<RoundState> round = user.lock().round(editor.id());
         boolean isFromEarlierDay =
@@ -76,7 +78,7 @@ public record EditorPage(
                 history,
                 round.isEmpty() ? lesson : Optional.empty(),
                 afterFailures.isPresent(),
-                user.comesBack(exercise.id()));
+                comesBack);
         app.show(context, "platform/editor/editor", exercise.name(), Section.PRACTICE, page);
     }
 

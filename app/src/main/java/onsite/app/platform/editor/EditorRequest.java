@@ -43,11 +43,7 @@ public record EditorRequest<E>(
 
     /// The code in the editor.
     public InitialEditorCode code() {
-        return code(language);
-    }
-
-    InitialEditorCode code(Language other) {
-        return attempt.code(task, exercise, stage, other, app.installed().test(other));
+        return attempt.code(task, exercise, stage, language, app.installed().test(language));
     }
 
     /// The questions, hints and solution that the candidate has opened; in a mock round, since it began.

@@ -139,7 +139,7 @@ public record EditorRoutes<E>(
 
         HintLog.Revealed revealed = request.revealed();
         EditorView.Code code = new EditorView.Code(
-                listed.languages().stream().map(request::code).toList(),
+                attempt.code(task, request.exercise(), stage, listed.languages(), app.installed()),
                 request.language().id(),
                 task.files(request.exercise(), stage),
                 task.runsSamples(),

@@ -7,6 +7,7 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.practice.ExerciseReviewState;
@@ -206,9 +207,23 @@ public record StagedAttempt(
 
     /// The editor's initial code. Resets a draft from an earlier attempt, which stays in the version history.
     public <E> InitialEditorCode code(EditorAdapter<E> task, E model, int stage, Language language, boolean installed) {
-        String starter = starter(task, model, stage, language);
+        return code(task, model, stage, List.of(language), _ -> installed).getFirst();
+    }
+
+    /// The same for several languages, with one query for their drafts.
+    <E> List<InitialEditorCode> code(
+            EditorAdapter<E> task, E model, int stage, List<Language> languages, Predicate<Language> installed) {
+        List<Draft> drafts = journal.drafts().under(editor(stage, languages.getFirst()).place());
+        return languages.stream()
+                .map(language -> code(starter(task, model, stage, language), stage, language, installed.test(language), drafts))
+                .toList();
+    }
+
+    private InitialEditorCode code(String starter, int stage, Language language, boolean installed, List<Draft> drafts) {
         DraftKey editor = editor(stage, language);
-        Optional<Draft> draft = journal.drafts().find(editor);
+        Optional<Draft> draft = drafts.stream()
+                .filter(each -> each.editor().place().equals(editor.place()) && each.editor().languageId().equals(editor.languageId()))
+                .findFirst();
         if (draft.isPresent() && isOld(draft.get())) {
             journal.drafts()
                     .save(editor, Text.of(starter), Origin.UNKNOWN, draft.get().version(), List.of(), now);
