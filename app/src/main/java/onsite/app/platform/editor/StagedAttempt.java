@@ -213,16 +213,20 @@ public record StagedAttempt(
     /// The same for several languages, with one query for their drafts.
     <E> List<InitialEditorCode> code(
             EditorAdapter<E> task, E model, int stage, List<Language> languages, Predicate<Language> installed) {
-        List<Draft> drafts = journal.drafts().under(editor(stage, languages.getFirst()).place());
+        List<Draft> drafts =
+                journal.drafts().under(editor(stage, languages.getFirst()).place());
         return languages.stream()
-                .map(language -> code(starter(task, model, stage, language), stage, language, installed.test(language), drafts))
+                .map(language ->
+                        code(starter(task, model, stage, language), stage, language, installed.test(language), drafts))
                 .toList();
     }
 
-    private InitialEditorCode code(String starter, int stage, Language language, boolean installed, List<Draft> drafts) {
+    private InitialEditorCode code(
+            String starter, int stage, Language language, boolean installed, List<Draft> drafts) {
         DraftKey editor = editor(stage, language);
         Optional<Draft> draft = drafts.stream()
-                .filter(each -> each.editor().place().equals(editor.place()) && each.editor().languageId().equals(editor.languageId()))
+                .filter(each -> each.editor().place().equals(editor.place())
+                        && each.editor().languageId().equals(editor.languageId()))
                 .findFirst();
         if (draft.isPresent() && isOld(draft.get())) {
             journal.drafts()
